@@ -66,6 +66,7 @@ const layers = {
     "node/firewall": { may: ["model", "ports"] },
     "node/encryption": { may: ["model", "ports"] },
     "node/images": { may: ["model", "ports"] },
+    "node/one-offs": { may: ["model", "ports"] },
     "node/renewal": { may: ["model", "ports"] },
     "node/network": { may: ["model", "ports"] },
     "node/links": { may: ["model", "ports"] },

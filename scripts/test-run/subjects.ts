@@ -24,6 +24,12 @@ export const subjects: readonly Subject[] = [
   { sources: ["agent/src/", "provider/src/", "constructs/src/"], tests: "properties" },
   { sources: agent("compat/import/ contract/text/"), tests: "compose-agrees" },
   {
+    sources: agent(
+      "node/one-offs/ frameworks/jobs/one-offs.ts cli/jobs/one-off.ts api/http/task-sockets.ts",
+    ),
+    tests: "one-offs",
+  },
+  {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests:
       "voters all-voters recover keys names paused-master steady-master lab lab-faults chaos dead-server",

@@ -11,6 +11,7 @@ import "./shared-node/dns";
 import "./shared-node/bad-input";
 import "./shared-node/volume-data";
 import "./shared-node/volumes";
+import "./shared-node/one-offs";
 // It is the last, because its schedule starts containers until the cluster is destroyed.
 import "./shared-node/jobs";
 import { expectDone } from "./terraform-project";

@@ -3,6 +3,7 @@
  * like any other client.
  */
 import type { Command, CommanderError } from "commander";
+import { CommandLost } from "../client/exec-connection";
 import { ApiError, UnreachableError } from "../contract/index";
 import { registerBackups } from "./backup/commands";
 import { addAuditOptions, auditQuestion } from "./audit";
@@ -99,10 +100,7 @@ export function registerCommands(
   addTasks(add, inquire, world);
   registerVolumes(add("volumes", "list the volumes"), inquire, tellerOf(terminal));
   registerJobs(add, inquire);
-  registerRun(
-    add("run <job> [args...]", "run a job now, and show its output until it has ended"),
-    world,
-  );
+  registerRun(add("run <job> [args...]", "run a job now, or with -it your own command"), world);
   inquire(
     add(
       "why <name>",
@@ -312,7 +310,11 @@ function fail(error: unknown, terminal: Terminal): never {
     terminal.error(`covey: ${error.message}\n`);
     return terminal.exit(exitCodes.usage);
   }
-  if (error instanceof ApiError || error instanceof UnreachableError) {
+  if (
+    error instanceof ApiError ||
+    error instanceof UnreachableError ||
+    error instanceof CommandLost
+  ) {
     terminal.error(`covey: ${error.message}\n`);
     return terminal.exit(exitCodes.refused);
   }

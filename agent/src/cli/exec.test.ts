@@ -1,7 +1,8 @@
 import { Command } from "commander";
 import { ThreeAgents } from "../../test/benches/three-agents";
-import { taskSpec, taskStatus } from "../../test/samples/specs";
-import { sampleTask } from "../../test/samples/views";
+import { serviceSpec, taskSpec, taskStatus } from "../../test/samples/specs";
+import { sampleService, sampleTask } from "../../test/samples/views";
+import type { TaskView } from "../contract/index";
 import type { TaskSpec } from "../model/task/task";
 import { registerCommands } from "./commands";
 import { compatCommands } from "../compat/commands";
@@ -131,6 +132,7 @@ describe("covey exec with the name of a service that has several tasks", () => {
     }
     const views = members.map(({ task, node }) => ({ ...sampleTask(task, "db"), node }));
     agents.at("n1").control.taskViews = views;
+    agents.at("n1").control.serviceViews = [sampleService(serviceSpec("db", { dnsNames }))];
     agents.catalog.set("db", members);
   }
 
@@ -147,13 +149,43 @@ describe("covey exec with the name of a service that has several tasks", () => {
     expect(commandsRun()).toEqual([0, 1]);
   });
 
+  function change(...changes: Partial<TaskView>[]): void {
+    const { control } = agents.at("n1");
+    control.taskViews = control.taskViews.map((view, index) => ({ ...view, ...changes[index] }));
+  }
+
+  it("takes the member that an update stops last, whatever its name", async () => {
+    runMembers("writer");
+    const { control } = agents.at("n1");
+    control.serviceViews = [sampleService(serviceSpec("db", { last: "writer" }))];
+    agents.catalog.set("db--writer", members.slice(1));
+    const { err } = await covey(["-i", "db", "cat"], {});
+    expect([err, commandsRun()]).toEqual(["covey: db--writer is task db.n2 on n2\n", [0, 1]]);
+  });
+
   it.each([
-    ["no task leads", []],
-    ["the primary is not healthy", ["primary"]],
-  ])("lists the tasks and runs nothing if %s", async (_case, names) => {
+    ["fails its check", { healthy: false }],
+    ["has the version that an update replaces", { version: "older" }],
+  ])("passes over an instance that %s, and names the one that it takes", async (_case, first) => {
+    runMembers();
+    change(first, { version: agents.at("n1").control.serviceViews[0]?.version });
+    expect(await covey(["-i", "db", "cat"], { typed: ["one"] })).toEqual({
+      out: "one",
+      err: "covey: a healthy instance of db is task db.n2 on n2\n",
+      code: 0,
+    });
+    expect(commandsRun()).toEqual([0, 1]);
+  });
+
+  it.each([
+    ["no instance is healthy", [], false],
+    ["the primary is not healthy", ["primary"], true],
+  ])("lists the tasks and runs nothing if %s", async (_case, names, healthy) => {
     runMembers(...names);
+    change({ healthy }, { healthy });
     const { code, err } = await covey(["db", "true"], {});
     expect(err).toMatch(/several tasks: name one of them\nTASK +NODE\ndb.n1 +n1\ndb.n2 +n2/);
     expect([code, commandsRun()]).toEqual([2, [0, 0]]);
+    expect((await covey(["-i", "db.n1", "cat"], {})).code).toBe(0);
   });
 });

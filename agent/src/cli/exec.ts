@@ -1,11 +1,12 @@
 import type { Command } from "commander";
-import { ApiError, type ExecInput } from "../contract/index";
+import { ApiError, leadingNameOf, type ApiClient, type ExecInput } from "../contract/index";
 import { ExecConnection } from "../client/exec-connection";
 import type { Reach } from "../client/web-socket";
 import { addConnectionOptions, clientOf, reachOf, type ConnectionOptions } from "./connection";
 import { openTunnel } from "./forward/open-tunnel";
 import { SeveralTasks, withTask } from "./one-task";
-import type { InteractiveTerminal, Screen } from "./screen";
+import { relay } from "./relay";
+import type { Screen } from "./screen";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
 import type { World } from "./world";
@@ -63,51 +64,47 @@ async function exec(
   const open = (id: string) => ExecConnection.open(reach, id, input);
   const running = await withTask(task, client, {}, open)
     .catch(async (error: unknown) => {
-      const primary = error instanceof SeveralTasks && (await primaryOf(reach, task));
-      if (!primary) throw error;
-      terminal.error(`covey: ${primary.name} is task ${primary.task} on ${primary.node}\n`);
-      return open(primary.task);
+      const chosen = error instanceof SeveralTasks && (await choose(reach, client, task, error));
+      if (!chosen) throw error;
+      terminal.error(`covey: ${chosen.name} is task ${chosen.task} on ${chosen.node}\n`);
+      return open(chosen.task);
     })
     .finally(() => client.close());
-  try {
-    if (own) follow(own, running);
-    if (interactive) void feed(running, screen);
-    return await show(running, screen);
-  } finally {
-    own?.setRaw(false);
-    running.close();
-  }
+  return relay(running, screen, { interactive, own });
 }
 
-/** The instance that `covey forward` takes. undefined: the service has no healthy one that leads. */
-async function primaryOf(
+interface Chosen {
+  /** Says why this one. */
+  readonly name: string;
+  readonly task: string;
+  readonly node: string;
+}
+
+/** undefined: none is healthy, or the service's primary is not. A replica never stands in for it. */
+async function choose(
   reach: Reach,
+  client: ApiClient,
   service: string,
-): Promise<{ readonly name: string; readonly task: string; readonly node: string } | undefined> {
-  const find = async (name: string) => (await openTunnel(reach, name, { dryRun: true })).view;
+  { tasks }: SeveralTasks,
+): Promise<Chosen | undefined> {
+  const { spec, version } = await client.service(service);
+  const primary = spec.last ?? leadingNameOf(spec);
+  if (primary !== undefined) return named(reach, `${service}--${primary}`);
+  const isChecked = (spec.health ?? spec.readiness) !== undefined;
+  const healthy = tasks.filter(
+    (task) => task.state === "TASK_RUNNING" && (task.healthy ?? !isChecked),
+  );
+  // An update is about to stop the instances of other versions.
+  const chosen = healthy.find((task) => task.version === version) ?? healthy[0];
+  return chosen && { name: `a healthy instance of ${service}`, task: chosen.id, node: chosen.node };
+}
+
+/** The instance that has this name in DNS, as `covey forward` finds it. */
+async function named(reach: Reach, name: string): Promise<Chosen | undefined> {
   try {
-    const { primary: name } = await find(service);
-    return name === undefined ? undefined : { ...(await find(name)), name };
+    return { ...(await openTunnel(reach, name, { dryRun: true })).view, name };
   } catch (error) {
     if (error instanceof ApiError) return undefined;
     throw error;
   }
-}
-
-function follow(own: InteractiveTerminal, running: ExecConnection): void {
-  own.setRaw(true);
-  own.onResize(() => running.tell({ size: own.size() }));
-}
-
-async function feed(running: ExecConnection, { input }: Screen): Promise<void> {
-  for await (const data of input) await running.write(data);
-  running.tell({ endOfInput: true });
-}
-
-async function show(running: ExecConnection, screen: Screen): Promise<number> {
-  for await (const said of running.output()) {
-    if ("exitCode" in said) return said.exitCode;
-    await screen.show(said.stream, said.data);
-  }
-  throw new Error("the command ended without an exit code");
 }

@@ -1,8 +1,19 @@
-import { isMissing, type ApiClient, type CallOptions } from "../contract/index";
+import { isMissing, type ApiClient, type CallOptions, type TaskView } from "../contract/index";
 import { table } from "./table";
 import { UsageError } from "./usage-error";
 
-export class SeveralTasks extends UsageError {}
+export class SeveralTasks extends UsageError {
+  constructor(
+    service: string,
+    readonly tasks: readonly TaskView[],
+  ) {
+    const list = table(
+      ["TASK", "NODE"],
+      tasks.map((task) => [task.id, task.node]),
+    );
+    super(`'${service}' is a service with several tasks: name one of them\n${list.trimEnd()}`);
+  }
+}
 
 /**
  * Uses the task of this name, or else the only task of the service of this name. Running tasks come
@@ -27,13 +38,7 @@ export async function withTask<T>(
         throw isMissing(again) ? error : again;
       });
     if (others.length === 0) return use(only.id);
-    const list = table(
-      ["TASK", "NODE"],
-      [only, ...others].map((task) => [task.id, task.node]),
-    );
-    throw new SeveralTasks(
-      `'${name}' is a service with several tasks: name one of them\n${list.trimEnd()}`,
-    );
+    throw new SeveralTasks(name, [only, ...others]);
   }
 }
 

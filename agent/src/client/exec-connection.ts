@@ -10,6 +10,9 @@ export type ExecOutput =
   | { readonly stream: keyof typeof execStreams; readonly data: Uint8Array }
   | { readonly exitCode: number };
 
+/** The command has no exit code: it has not started, or the connection has broken. */
+export class CommandLost extends Error {}
+
 /** The most bytes that wait to be sent; beyond it the writer waits. */
 const unsentBytesMax = 256 * 1024;
 
@@ -19,11 +22,24 @@ export class ExecConnection {
     private readonly socket: WebSocket,
     private readonly origin: string,
     private readonly messages: AsyncIterable<[RawData, boolean]>,
+    /** What becomes of the command if the connection breaks. */
+    private readonly fate: string,
   ) {}
 
   /** Throws ApiError if the cluster refuses, UnreachableError if no agent answers. */
   static async open(reach: Reach, task: string, input: ExecInput): Promise<ExecConnection> {
     const socket = await openWebSocket(reach, `/v1/tasks/${encodeURIComponent(task)}/exec`);
+    socket.send(JSON.stringify(input));
+    return ExecConnection.over(socket, "the command may still be running");
+  }
+
+  /** Starts a one-off whose container waits on this node. Throws like `open`. */
+  static async attach(reach: Reach, task: string, node: string): Promise<ExecConnection> {
+    const path = `/v1/tasks/${encodeURIComponent(task)}/attach?at=${encodeURIComponent(node)}`;
+    return ExecConnection.over(await openWebSocket(reach, path), "its node ends the command");
+  }
+
+  private static over(socket: WebSocket, fate: string): ExecConnection {
     // Nothing more is read from the network while this many messages wait to be shown.
     const messages = on(socket, "message", {
       close: ["close"],
@@ -34,14 +50,14 @@ export class ExecConnection {
       socket,
       new URL(socket.url).host,
       messages as AsyncIterable<[RawData, boolean]>,
+      fate,
     );
     socket.resume();
-    socket.send(JSON.stringify(input));
     return connection;
   }
 
   /**
-   * The command's output, and last its exit code. Throws ApiError, or Error where the connection
+   * The command's output, and last its exit code. Throws ApiError, or CommandLost where the connection
    * broke.
    */
   async *output(): AsyncGenerator<ExecOutput> {
@@ -57,7 +73,7 @@ export class ExecConnection {
       yield last;
       return;
     }
-    throw new Error(`the connection to ${this.origin} broke; the command may still be running`);
+    throw new CommandLost(`the connection to ${this.origin} broke; ${this.fate}`);
   }
 
   /** Resolves when more data may be written. */

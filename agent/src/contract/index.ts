@@ -135,6 +135,7 @@ export type {
 export {
   backfillSchema,
   jobSchema,
+  oneOffSchema,
   runCauses,
   runRequestSchema,
   runStates,
@@ -148,12 +149,15 @@ export type {
   JobNotice,
   JobView,
   JobWhyView,
+  OneOffRequest,
+  OneOffView,
   RunCause,
   RunRequest,
   RunRequestInput,
   RunState,
   RunView,
 } from "./job";
+export { leadingNameOf } from "../model/task/task";
 export { jobInputFields } from "../model/job";
 export { localTime, readLocalTime } from "../lib/calendar/local-time";
 export { next, nextTimes, progressOf, scheduleProblem } from "../lib/calendar/schedule";

@@ -1,10 +1,11 @@
 import * as z from "zod";
-import { list, map, text } from "../model/definition/field";
+import { flag, list, map, text } from "../model/definition/field";
 import { readStored } from "../model/definition/read";
 import type { JobSpec } from "../model/job";
 import { jobFields, jobInputFields } from "../model/job";
 import type { Refusal } from "../model/sharing/scheduler";
 import type { TaskReason, TaskState } from "../model/task/task";
+import type { OneOffStreams } from "../model/task/one-off";
 import type { ShownProvision } from "../model/task/provision";
 import { scheduleProblem } from "../lib/calendar/schedule";
 import { parseTime } from "../lib/calendar/time";
@@ -68,17 +69,20 @@ export function toJobSpec(job: Parsed, digestOf: DigestOf): JobSpec {
   return readStored(jobFields, { ...job, provision: toProvision(job.provision, digestOf) });
 }
 
+/** Added to the job's environment. The limit of a value counts characters, as in release 0.2.0. */
+const addedEnv = map({
+  ...jobFields.env,
+  of: text({ max: 32_768, pattern: jobFields.env.of.pattern }),
+});
+const keyPattern = { regex: /^[a-z0-9]{1,32}$/, rule: "1 to 32 of a-z and 0-9" };
+
 /** `POST /v1/jobs/NAME/runs`: runs the job now. */
 export const runRequestSchema = schemaOf({
   /** Appended to the job's command. */
   args: list({ of: text({ max: 4096 }), max: 256, default: [] }),
-  /** Added to the job's environment. The limit of a value counts characters, as in release 0.2.0. */
-  env: map({ ...jobFields.env, of: text({ max: 32_768, pattern: jobFields.env.of.pattern }) }),
+  env: addedEnv,
   /** Makes the request idempotent: the same key always names the same run. */
-  key: text({
-    optional: true,
-    pattern: { regex: /^[a-z0-9]{1,32}$/, rule: "1 to 32 of a-z and 0-9" },
-  }),
+  key: text({ optional: true, pattern: keyPattern }),
 });
 export interface RunRequest {
   readonly args: readonly string[];
@@ -86,6 +90,35 @@ export interface RunRequest {
   readonly key?: string | undefined;
 }
 export type RunRequestInput = z.input<typeof runRequestSchema>;
+
+/** `POST /v1/jobs/NAME/one-offs`: a command in a container of its own, with the job's definition. */
+export const oneOffSchema = schemaOf({
+  /** Takes the place of the job's command, and of the entrypoint. */
+  command: list({ of: text({ max: 4096, pattern: jobFields.env.of.pattern }), min: 1, max: 256 }),
+  env: addedEnv,
+  /** Allocates a terminal: both streams are one, and Ctrl-C goes to the command. */
+  tty: flag({ default: false }),
+  /** The command can read input; otherwise its input is at its end from the start. */
+  stdin: flag({ default: false }),
+  /** Names the one-off, and makes the request idempotent. */
+  key: text({ pattern: keyPattern }),
+});
+export interface OneOffRequest extends OneOffStreams {
+  readonly command: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly key: string;
+}
+
+export interface OneOffView {
+  /** The id of its task, for `GET /v1/tasks/ID/attach`. */
+  readonly task: string;
+  /** undefined: it has no node yet. */
+  readonly node: string | undefined;
+  /** waiting: for a node, a volume, its image or its client. */
+  readonly state: "waiting" | "running" | "ended";
+  /** What it waits for, or why it has ended. */
+  readonly message: string;
+}
 
 /** `POST /v1/jobs/NAME/backfill`: runs the job for each time of its schedule in this range. */
 export const backfillSchema = z

@@ -14,7 +14,7 @@ export {
 export { auditQuerySchema, auditReportsSchema } from "./audit";
 export { roleSchema } from "./frameworks";
 export { imageSchema, pieceSchema } from "./image";
-export { backfillSchema, jobSchema, runRequestSchema } from "./job";
+export { backfillSchema, jobSchema, oneOffSchema, runRequestSchema } from "./job";
 export { shutdownSchema } from "./maintenance";
 export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";

@@ -12,7 +12,7 @@ import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
 import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
-import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
+import type { BackfillView, JobView, JobWhyView, OneOffView, RunView } from "./job";
 import type { Objection, ShutdownView } from "./maintenance";
 import type { ClusterNetworkView } from "./network";
 import type { SecretsView } from "./new-secrets";
@@ -278,6 +278,10 @@ export const api = {
   runOutput: get("/v1/jobs/:name/runs/:run/output", { ...text, query: "runOutputSchema" }).answers<
     AsyncIterable<Uint8Array>
   >(),
+  /** Prepares a command in a container of its own, which is no run. It starts when a client attaches. */
+  startOneOff: post("/v1/jobs/:name/one-offs", { body: "oneOffSchema" }).answers<OneOffView>(),
+  /** A one-off that has not started is given up after 30 s without this call. */
+  oneOff: get("/v1/jobs/:name/one-offs/:key").answers<OneOffView>(),
 
   frameworks: get("/v1/frameworks").answers<FrameworkView[]>(),
   /** Why the framework gets no more offers. */

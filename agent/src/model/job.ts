@@ -14,6 +14,8 @@ export const jobLimits = {
   runsKept: 1000,
   /** Runs that may wait for one another, and missed times that are caught up. */
   waiting: 100,
+  /** One-off commands of all jobs at once. */
+  oneOffs: 100,
   /** Bounds the default of `startWithinMs`. */
   startWithin: { leastMs: 30_000, mostMs: 24 * 3_600_000 },
   outputKiB: 16 * 1024,

@@ -3,6 +3,8 @@ import type {
   BackfillView,
   JobView,
   JobWhyView,
+  OneOffRequest,
+  OneOffView,
   RunRequest,
   RunView,
 } from "../../src/contract/index";
@@ -18,6 +20,8 @@ export class FakeJobs implements JobsCommands {
   views: JobView[] = [];
   /** The views of each run, as `JOB/RUN`: each look takes the next one, and the last one stays. */
   readonly looks = new Map<string, RunView[]>();
+  /** The views of any one-off, taken like `looks`. */
+  readonly oneOffs: OneOffView[] = [];
   /** Called with each call, before it is answered. May throw. */
   onCall: (call: string) => void = () => undefined;
 
@@ -73,6 +77,19 @@ export class FakeJobs implements JobsCommands {
 
   retryRun(job: string, id: string): Promise<RunView> {
     return this.#changed(`retry ${job}/${id}`, () => this.#look(job, id));
+  }
+
+  startOneOff(job: string, { key, ...request }: OneOffRequest): Promise<OneOffView> {
+    return this.#changed(`one-off ${job} ${JSON.stringify(request)}`, () => {
+      this.job(job);
+      return { task: `${job}.one-off.${key}`, node: undefined, state: "waiting", message: "" };
+    });
+  }
+
+  oneOff(job: string): OneOffView {
+    const view = this.oneOffs.length > 1 ? this.oneOffs.shift() : this.oneOffs[0];
+    if (view) return view;
+    throw new ControlError("not-found", `job '${job}' has no such one-off`);
   }
 
   pauseJob(name: string): Promise<JobView> {

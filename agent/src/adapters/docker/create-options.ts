@@ -2,6 +2,7 @@ import type { ContainerCreateOptions, HostConfig } from "dockerode";
 import { dockerNetworkOf } from "../../model/node/alias-network";
 import { containerDefaults } from "../../model/task/container";
 import type { ContainerOptions } from "../../model/task/container";
+import { oneOffOf } from "../../model/task/one-off";
 import { sandboxDirectory } from "../../model/task/provision";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
@@ -60,7 +61,7 @@ export function createOptions(
   place: NodePlace,
   given: Given = {},
 ): ContainerCreateOptions {
-  return {
+  return asOneOff(spec, {
     name: containerName(spec.id),
     Image: given.image ?? spec.image,
     ...(spec.command ? { Cmd: [...spec.command] } : {}),
@@ -78,6 +79,24 @@ export function createOptions(
     ...processOf({ ...(given.home && { workdir: given.home }), ...spec.container }),
     ...endpointOf(spec, place, containerName(spec.id)),
     HostConfig: hostConfigOf(spec, place, given),
+  });
+}
+
+/**
+ * A one-off's command also replaces the entrypoint, which may be the job's own work. Its output goes
+ * to its client alone, because a console shows data that those who read logs must not see.
+ */
+function asOneOff(spec: TaskSpec, options: ContainerCreateOptions): ContainerCreateOptions {
+  const { tty, stdin } = oneOffOf(spec) ?? {};
+  if (tty === undefined) return options;
+  const { Cmd: command, HostConfig: host, ...others } = options;
+  return {
+    ...others,
+    Entrypoint: command,
+    Tty: tty,
+    OpenStdin: stdin,
+    StdinOnce: stdin,
+    HostConfig: { ...host, Init: true, LogConfig: { Type: "none", Config: {} } },
   };
 }
 

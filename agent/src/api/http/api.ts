@@ -18,6 +18,7 @@ import type { Log } from "../../ports/log";
 import type { Metrics } from "../../ports/metrics";
 import type { KnownPrincipals } from "../access/access";
 import type { OutputArchive } from "../../ports/output-copies";
+import type { OneOffs } from "../../ports/one-offs";
 import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";
 import type { Tls } from "../../ports/tls";
@@ -70,6 +71,7 @@ export interface ApiOptions extends StatusParts {
   /** undefined: this agent has no tasks. */
   readonly output?: TaskOutput | undefined;
   readonly exec?: TaskExec | undefined;
+  readonly oneOffs?: OneOffs | undefined;
   readonly forwarding?: Forwarding | undefined;
   /** Output that outlived its container. undefined: there is none. */
   readonly archive?: OutputArchive | undefined;
@@ -243,6 +245,7 @@ function addDoors(
     keep,
     log,
     exec = noExec,
+    oneOffs = noOneOffs,
     forwarding = noForwarding,
   } = options;
   const closing = new AbortController();
@@ -250,7 +253,7 @@ function addDoors(
   // Each open stream listens, and the streams have limits of their own.
   setMaxListeners(0, signal);
   const asker = new AgentAsker(options.tls);
-  const sockets = new TaskSockets({ control, exec, forwarding, guard, log, keep });
+  const sockets = new TaskSockets({ control, exec, oneOffs, forwarding, guard, log, keep });
   const lazyConsole =
     options.console &&
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
@@ -328,6 +331,11 @@ const noForwarding: Forwarding = {
   address: "",
   tasks: () => [],
   healthy: () => Promise.resolve([]),
+};
+
+const noOneOffs: OneOffs = {
+  awaited: () => undefined,
+  attach: () => Promise.reject(new Error("this agent has no tasks")),
 };
 
 const noExec: TaskExec = {

@@ -4,7 +4,7 @@ import { auditQuerySchema, auditReportsSchema, execReportSchema } from "../../co
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { Control, MasterControl } from "../../ports/control";
-import { type AuditReport, type Deed, doerOf } from "../../ports/control/watch";
+import { type AuditReport, type Deed, doerOf, programOf } from "../../ports/control/watch";
 import type { Clock } from "../../ports/clock";
 import type { Disk } from "../../ports/disk";
 import type { Log } from "../../ports/log";
@@ -29,11 +29,9 @@ export const auditRoutes: readonly MasterRoute[] = [
   }),
 ];
 
-/** Arguments may hold secrets, and so may a first word that is not the name of a program. */
-export function commandIn(task: string, role: string, program = ""): Deed {
+export function commandIn(task: string, role: string, command: readonly string[] = []): Deed {
   const text = `ran a command in task '${task}'`;
-  const isName = /^[\w./+-]{1,100}$/.test(program);
-  return { kind: "task", name: task, text, role, ...(isName && { program }) };
+  return { kind: "task", name: task, text, role, ...programOf(command) };
 }
 
 async function recordAll(master: MasterControl, reports: readonly AuditReport[]): Promise<void> {

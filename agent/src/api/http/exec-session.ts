@@ -2,16 +2,19 @@ import type { WebSocket } from "ws";
 import type * as z from "zod";
 import { execControlSchema, execSchema, execStreams, type ExecEnd } from "../../contract/index";
 import type { Log } from "../../ports/log";
-import type { ExecSession, TaskExec } from "../../ports/task-exec";
+import type { ExecRequest, ExecSession } from "../../ports/task-exec";
 import { keepAlive } from "../../lib/websocket/keep-alive";
 import { send } from "../../lib/websocket/send";
 import { ExecInbox, type ExecMessage } from "./exec-inbox";
 import { internalProblem, invalidInput, refuse, toProblem } from "./problems";
 import { asked } from "./task-place";
 
+/** Starts the command. When the signal aborts, its client has left. */
+export type Begin = (inbox: ExecInbox, signal: AbortSignal) => Promise<ExecSession>;
+
 interface World {
   readonly id: string;
-  readonly exec: Pick<TaskExec, "start">;
+  readonly begin: Begin;
   readonly log: Log;
 }
 
@@ -42,17 +45,27 @@ export async function serveExec(socket: WebSocket, world: World): Promise<void> 
   }
 }
 
+/** For a client whose first message names the command. */
+export function byFirstMessage(
+  start: (request: ExecRequest, signal: AbortSignal) => Promise<ExecSession>,
+): Begin {
+  return async (inbox, signal) => {
+    const input = parseMessage(execSchema, (await inbox.first()).data, "the first message");
+    const { size, ...request } = input;
+    const session = await start(request, signal);
+    // The first size must not replace one that has arrived while the command started.
+    if (size) await resize(session, size);
+    return session;
+  };
+}
+
 async function runCommand(
   socket: WebSocket,
   inbox: ExecInbox,
-  { id, exec }: World,
+  { begin }: World,
   signal: AbortSignal,
 ): Promise<number> {
-  const input = parseMessage(execSchema, (await inbox.first()).data, "the first message");
-  const { size, ...request } = input;
-  const session = await asked(() => exec.start(id, request, signal));
-  // The first size must not replace one that has arrived while the command started.
-  if (size) await resize(session, size);
+  const session = await asked(() => begin(inbox, signal));
   const broken = inbox.each((message) => take(session, message));
   await asked(() => Promise.race([broken, pump(session, socket)]));
   return asked(() => session.exitCode());

@@ -1,16 +1,13 @@
 /** Decides which task and which of its ports a forwarded connection reaches. */
-import type { TaskSpec } from "../../model/task/task";
+import { leadingNameOf, type TaskSpec } from "../../model/task/task";
 import { sharedPortsOf } from "../../model/task/task-labels";
 import type { AgentControl } from "../../ports/control";
 import type { PlacedTask } from "../../ports/forwarding";
 import { clip, refuse } from "./problems";
 
-/** Systems give one of these `dnsNames` to the member that their clients use. */
-const leadingNames = ["primary", "active", "leader"];
-
-export function primaryOf({ catalogName, dnsNames = [] }: TaskSpec): string | undefined {
-  const leading = dnsNames.find(({ name }) => leadingNames.includes(name));
-  return leading && catalogName && `${catalogName}--${leading.name}`;
+export function primaryOf(spec: TaskSpec): string | undefined {
+  const leading = leadingNameOf(spec);
+  return leading && spec.catalogName && `${spec.catalogName}--${leading}`;
 }
 
 /**

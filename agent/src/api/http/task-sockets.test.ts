@@ -202,3 +202,47 @@ function raw(first: string | Buffer, path = "/v1/tasks/web.1/exec"): Promise<str
     socket.on("close", (code) => resolve(`${code} ${last}`));
   });
 }
+
+describe("a one-off's WebSocket", () => {
+  const task = "migrate.one-off.k1";
+  const waiting = new Set<string>();
+
+  beforeEach(async () => {
+    await agents.close();
+    waiting.clear();
+    const request = { command: ["rails", "console"], tty: false, stdin: true };
+    agents = await ThreeAgents.start({
+      oneOffs: {
+        awaited: (id) => (waiting.has(id) ? request.command : undefined),
+        attach: (id, signal) => agents.at("n2").exec.start(id, request, signal),
+      },
+    });
+    agents.principals.take([
+      samplePrincipal("ann", { launch: ["jobs"] }),
+      samplePrincipal("eve", { read: ["/"], launch: ["services"] }),
+    ]);
+  });
+
+  function attach(name: string): Promise<ExecConnection> {
+    const reach = { endpoints: [agents.at("n2").url], ca: agents.ca, timeoutMs: 2000 };
+    return ExecConnection.attach({ ...reach, token: `token-of-${name}` }, task, "n2");
+  }
+
+  it("is missing until its container waits, and is for those who may launch jobs", async () => {
+    expect(await refusal(attach("ann"))).toMatchObject({ status: 404 });
+    waiting.add(task);
+    agents.at("n2").control.taskRoles.set(task, "jobs");
+    expect(await refusal(attach("eve"))).toMatchObject({ status: 403 });
+    const connection = await attach("ann");
+    open.push(connection);
+    await connection.write(Buffer.from("one"));
+    connection.tell({ endOfInput: true });
+    expect(await result(connection)).toEqual(["stdout:one ", 0]);
+  });
+
+  it("does not reach another role's task that has given itself the label", async () => {
+    waiting.add(task);
+    agents.at("n2").control.taskRoles.set(task, "eng/spark");
+    expect(await refusal(attach("ann"))).toMatchObject({ status: 403 });
+  });
+});

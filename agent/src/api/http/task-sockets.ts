@@ -1,21 +1,23 @@
-/** The API's WebSockets: to a command in a task's container, and to one of a task's ports. */
+/** The API's WebSockets: to a command in a task's container, to a one-off, and to one of a task's ports. */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
 import { execRight } from "../../contract/console";
 import { execMessageBytesMax } from "../../contract/index";
+import { jobLimits, jobsRole } from "../../model/job";
 import { everyRole } from "../../model/principal";
 import { servicesRole } from "../../model/sharing/role";
 import type { Control } from "../../ports/control";
 import { doerOf } from "../../ports/control/watch";
 import type { Forwarding } from "../../ports/forwarding";
 import type { Log } from "../../ports/log";
-import type { TaskExec } from "../../ports/task-exec";
+import type { OneOffs } from "../../ports/one-offs";
+import type { ExecSession, TaskExec } from "../../ports/task-exec";
 import type { Access } from "../access/access";
 import { audited, type KeepReport } from "../access/audited";
 import { commandIn } from "./audit-routes";
 import { endWithProblem } from "./broken-request";
-import { serveExec, type Caller } from "./exec-session";
+import { type Begin, byFirstMessage, serveExec, type Caller } from "./exec-session";
 import { ForwardSessions } from "./forward-sessions";
 import { chooseInstance } from "./forward-target";
 import type { Guard } from "./guard";
@@ -25,6 +27,7 @@ import { asked, mayAsk, otherPlace, taskId } from "./task-place";
 interface World {
   readonly control: () => Control;
   readonly exec: TaskExec;
+  readonly oneOffs: OneOffs;
   readonly forwarding: Forwarding;
   readonly guard: Guard;
   readonly log: Log;
@@ -34,6 +37,7 @@ interface World {
 /** `max` is for one agent. `what` completes "may not ... task". */
 const kinds = {
   exec: { max: 32, what: "run a command in", counted: "commands are running in" },
+  attach: { max: jobLimits.oneOffs, what: "attach to", counted: "terminals are attached to" },
   forward: { max: 256, what: "forward a port of", counted: "connections are forwarded to" },
 } as const;
 
@@ -44,11 +48,11 @@ interface Wanted {
   readonly at: string | undefined;
 }
 
-const taskPath = /^\/v1\/tasks\/([^/]+)\/(exec|forward)$/;
+const taskPath = /^\/v1\/tasks\/([^/]+)\/(exec|attach|forward)$/;
 const servicePath = /^\/v1\/services\/([\w-]{1,100})\/forward$/;
 
 export class TaskSockets {
-  readonly #servers = { exec: newServer(), forward: newServer() };
+  readonly #servers = { exec: newServer(), attach: newServer(), forward: newServer() };
   readonly #forwards: ForwardSessions;
 
   constructor(private readonly world: World) {
@@ -87,7 +91,7 @@ export class TaskSockets {
     const role = this.world.control().agent.roleOf(id) ?? everyRole;
     const caller = { id, role, by: access.principal, from };
     this.#servers[kind].handleUpgrade(request, socket, head, (client) => {
-      if (kind === "exec") this.#runCommand(client, caller);
+      if (kind !== "forward") this.#runCommand(client, caller, kind);
       else
         void this.#forwards.serve(
           client,
@@ -105,7 +109,7 @@ export class TaskSockets {
     const [, named, kind] = taskPath.exec(path) ?? [];
     if (named === undefined)
       throw refuse(404, "not-found", `${clip(pathname)} does not accept a WebSocket`, {
-        rule: "must be /v1/tasks/ID/exec, /v1/tasks/ID/forward or /v1/services/NAME/forward",
+        rule: "must be /v1/tasks/ID/exec, /v1/tasks/ID/attach, /v1/tasks/ID/forward or /v1/services/NAME/forward",
       });
     const at = searchParams.get("at") ?? undefined;
     return { kind: kind as Wanted["kind"], id: taskId(decodeURIComponent(named)), at };
@@ -122,10 +126,7 @@ export class TaskSockets {
   /** The URL at the next agent to ask. undefined: the task is here, and the caller has the right. */
   async #elsewhere({ kind, id, at }: Wanted, access: Access): Promise<string | undefined> {
     const control = this.world.control();
-    const isHere =
-      mayAsk(control, access, { id, at, right: execRight, what: kinds[kind].what }) &&
-      (kind === "exec" ? await asked(() => this.world.exec.has(id)) : this.#forwards.has(id));
-    if (isHere) return undefined;
+    if (await this.#isHere({ kind, id, at }, access)) return undefined;
     const path = `/v1/tasks/${id}/${kind}`;
     if (at !== undefined && at !== control.agent.status().node) {
       // The node is known, so this works without a master.
@@ -135,15 +136,29 @@ export class TaskSockets {
     return otherPlace(control, path, { id, at });
   }
 
-  #runCommand(client: WebSocket, { id, role, by, from }: Caller): void {
-    const { exec, keep, log } = this.world;
+  /** Throws ControlError `forbidden`. */
+  async #isHere({ kind, id, at }: Wanted, access: Access): Promise<boolean> {
+    const { control, exec, oneOffs } = this.world;
+    const { what } = kinds[kind];
+    const may = (): boolean => mayAsk(control(), access, { id, at, right: execRight, what });
+    if (kind === "exec") return may() && asked(() => exec.has(id));
+    if (kind === "forward") return may() && this.#forwards.has(id);
+    // A client may come before the launch, when this agent does not know the task's role yet.
+    access.demand(execRight, jobsRole, `${what} task '${id}'`);
+    return oneOffs.awaited(id) !== undefined && may();
+  }
+
+  #runCommand(client: WebSocket, { id, role, by, from }: Caller, kind: "exec" | "attach"): void {
+    const { exec, oneOffs, keep, log } = this.world;
     // The command is not logged, because it may hold secrets.
     log.info("running a command in a task", { task: id, from, by });
-    const start: TaskExec["start"] = (task, wish, signal) =>
-      audited({ keep, doer: doerOf(by) }, commandIn(task, role, wish.command[0]), () =>
-        exec.start(task, wish, signal),
-      );
-    void serveExec(client, { id, exec: { start }, log });
+    const audit = (command: readonly string[] | undefined, start: () => Promise<ExecSession>) =>
+      audited({ keep, doer: doerOf(by) }, commandIn(id, role, command), start);
+    const begin: Begin =
+      kind === "exec"
+        ? byFirstMessage((wish, signal) => audit(wish.command, () => exec.start(id, wish, signal)))
+        : (_inbox, signal) => audit(oneOffs.awaited(id), () => oneOffs.attach(id, signal));
+    void serveExec(client, { id, begin, log });
   }
 
   #problemOf(error: unknown, { method = "", url = "" }: IncomingMessage) {

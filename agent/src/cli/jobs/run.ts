@@ -1,15 +1,18 @@
 import { randomBytes } from "node:crypto";
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { ApiError, type ApiClient, type RunState, type RunView } from "../../contract/index";
-import { addConnectionOptions, connect, type ConnectionOptions } from "../connection";
+import type { ApiClient, RunState, RunView } from "../../contract/index";
+import { addConnectionOptions, connect, reachOf, type ConnectionOptions } from "../connection";
 import type { Terminal } from "../terminal";
 import type { World } from "../world";
 import { askPatiently, type Patience } from "./ask-patiently";
 import { RunFollower } from "./follow-run";
+import { failUnlessReachable, runOneOff } from "./one-off";
 
 interface RunOptions extends ConnectionOptions {
   readonly env: Readonly<Record<string, string>>;
   readonly detach?: boolean;
+  readonly interactive?: boolean;
+  readonly tty?: boolean;
 }
 
 /** As shells have it for a program that Ctrl-C has ended. */
@@ -30,26 +33,56 @@ export function registerRun(command: Command, { terminal, screen, fail }: World)
         .argParser(variable)
         .default({}, "none"),
     )
-    .option("--detach", "print the run's id and do not wait for its end")
+    .option("-i, --interactive", "run ARGS in place of the job's command, and pass input on")
+    .option("-t, --tty", "run ARGS in place of the job's command, with a terminal")
+    .addOption(
+      new Option("--detach", "print the run's id and do not wait for its end").conflicts([
+        "interactive",
+        "tty",
+      ]),
+    )
     .action(async (job: string, args: string[], options: RunOptions) => {
-      let code: number;
+      const { interactive = false, tty = false, env } = options;
+      let code: number | undefined;
       try {
-        const client = connect(options, terminal);
-        try {
-          const run = await start(client, job, { args, env: { ...options.env } }, terminal);
-          if (options.detach === true) {
-            terminal.out(`${run.id}\n`);
-            return;
-          }
-          code = await new AttendedRun(client, run, { terminal, screen }).exitCode();
-        } finally {
-          client.close();
-        }
+        code =
+          interactive || tty
+            ? await runOneOff(
+                reachOf(options, terminal),
+                { job, command: args, env, interactive, tty },
+                { terminal, screen },
+              )
+            : await runJob(job, args, options, { terminal, screen });
       } catch (error) {
         return fail(error, terminal);
       }
-      return terminal.exit(code);
+      return code === undefined ? undefined : terminal.exit(code);
     });
+}
+
+/** Returns the exit code. undefined: nobody waits for the run. */
+async function runJob(
+  job: string,
+  args: string[],
+  options: RunOptions,
+  { terminal, screen }: Omit<World, "fail">,
+): Promise<number | undefined> {
+  const client = connect(options, terminal);
+  try {
+    const run = await start(client, job, { args, env: { ...options.env } }, terminal);
+    if (options.detach === true) {
+      terminal.out(`${run.id}\n`);
+      return undefined;
+    }
+    // Other tools take these words for another command.
+    if (/^[a-z./]/.test(args[0] ?? ""))
+      terminal.error(
+        `covey: this run adds the arguments to the job's command. 'covey run -it ${job} -- COMMAND' runs another command\n`,
+      );
+    return await new AttendedRun(client, run, { terminal, screen }).exitCode();
+  } finally {
+    client.close();
+  }
 }
 
 async function start(
@@ -58,10 +91,7 @@ async function start(
   request: { readonly args: string[]; readonly env: Record<string, string> },
   terminal: Terminal,
 ): Promise<RunView> {
-  // Fails at once where no agent answers. A refusal is an answer, too.
-  await client.agent().catch((error: unknown) => {
-    if (!(error instanceof ApiError)) throw error;
-  });
+  await failUnlessReachable(client);
   // With its key, a repeated request starts no second run.
   const keyed = { ...request, key: randomBytes(4).toString("hex") };
   return askPatiently((signal) => client.startRun(job, keyed, { signal }), forStart, {

@@ -6,6 +6,9 @@ import {
   jobSchema,
   type JobView,
   type JobWhyView,
+  type OneOffRequest,
+  oneOffSchema,
+  type OneOffView,
   runRequestSchema,
   type RunRequest,
   type RunView,
@@ -14,7 +17,7 @@ import {
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { JobSpec } from "../../model/job";
-import type { Deed } from "../../ports/control/watch";
+import { type Deed, programOf } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import type { JobFigures } from "./metrics";
 import type { JobTrouble } from "./problems";
@@ -38,6 +41,9 @@ export interface JobsCommands {
   stopRun(job: string, run: string): Promise<RunView>;
   /** Repeats the failed parts of a run that has ended. Jobs that follow it go on when it succeeds. */
   retryRun(job: string, run: string): Promise<RunView>;
+  /** Resolves when the master knows the one-off. Nothing of it is stored. */
+  startOneOff(job: string, request: OneOffRequest): Promise<OneOffView>;
+  oneOff(job: string, key: string): OneOffView;
   pauseJob(name: string): Promise<JobView>;
   resumeJob(name: string): Promise<JobView>;
   backfill(job: string, range: BackfillRange): Promise<BackfillView>;
@@ -72,6 +78,12 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   startRun: changing("run", "started"),
   stopRun: changing("stop", "stopped a run of"),
   retryRun: changing("run", "retried a run of"),
+  startOneOff: {
+    right: "launch",
+    doing: (job) => `run a command of job '${job}'`,
+    done: (job, { command }) => ({ ...deed("started a one-off of", job), ...programOf(command) }),
+  },
+  oneOff: { right: "launch", doing: (job) => `run a command of job '${job}'` },
   pauseJob: changing("pause", "paused"),
   resumeJob: changing("resume", "resumed"),
   backfill: changing("run", "backfilled"),
@@ -99,6 +111,10 @@ export const routes: readonly FrameworkRoute<JobsCommands>[] = [
   serve(api.run, (jobs, request) => jobs.run(...run(request))),
   serve(api.stopRun, (jobs, request) => jobs.stopRun(...run(request))),
   serve(api.retryRun, (jobs, request) => jobs.retryRun(...run(request))),
+  serve(api.startOneOff, (jobs, request) =>
+    jobs.startOneOff(request.name(), request.body(oneOffSchema, "the command")),
+  ),
+  serve(api.oneOff, (jobs, request) => jobs.oneOff(request.name(), request.part("key"))),
 ];
 
 function jobIn(request: FrameworkRequest): JobSpec {

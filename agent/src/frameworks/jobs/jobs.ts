@@ -6,6 +6,8 @@ import type {
   BackfillView,
   JobNotice,
   JobView,
+  OneOffRequest,
+  OneOffView,
   RunRequest,
   RunView,
 } from "../../contract/index";
@@ -23,6 +25,7 @@ import { parseTime } from "../../lib/calendar/time";
 import { loadZone } from "../../lib/calendar/zone";
 import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { inSlices, isSliceOver, mapInSlices, type Steps } from "../../ports/slices";
+import { explainOlderAgents } from "../kit/older-agents";
 import { RetryLoop } from "../kit/retry-loop";
 import type { JobsWorld } from "./state";
 import type { Step, StepState } from "../kit/step";
@@ -113,6 +116,8 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       startRun: (job, request) => this.start(job, request),
       stopRun: (job, run) => this.change(job, () => this.scheduler.stop(job, run)),
       retryRun: (job, run) => this.retry(job, run),
+      startOneOff: (job, request) => this.startOneOff(job, request),
+      oneOff: (job, key) => this.scheduler.oneOffs.ask(job, key, this.now()),
       pauseJob: (name) => this.pause(name, true),
       resumeJob: (name) => this.pause(name, false),
       backfill: (job, range) => this.backfill(job, range),
@@ -165,8 +170,10 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   }
 
   readonly pool: PoolMember = {
-    wants: (mayPreempt, holders) =>
-      this.scheduler.roomWants.of(mayPreempt, holders, instantOf(this.host.clock)),
+    wants: (mayPreempt, holders) => [
+      ...(mayPreempt.includes("declared") ? this.scheduler.oneOffs.wants() : []),
+      ...this.scheduler.roomWants.of(mayPreempt, holders, instantOf(this.host.clock)),
+    ],
   };
 
   disowns({ labels }: TaskSpec): boolean {
@@ -326,6 +333,16 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   private async start(job: string, request: RunRequest): Promise<RunView> {
     const ended = request.key === undefined ? [] : await this.endedRuns(job, "whole");
     return this.change(job, (at) => this.scheduler.start(job, request, ended, at));
+  }
+
+  private async startOneOff(job: string, request: OneOffRequest): Promise<OneOffView> {
+    this.refuseEarly();
+    // An older agent would start the container without a client, and never end it.
+    const older = explainOlderAgents(this.host, { part: "covey run -it", since: "0.5.0" });
+    if (older !== undefined) throw new ControlError("conflict", older);
+    const { scheduler } = this;
+    const start = (at: Instant) => scheduler.startOneOff(job, request, at);
+    return inTurn(this.host, start, (at) => this.passOn(scheduler.tick(at)));
   }
 
   private async retry(job: string, id: string): Promise<RunView> {

@@ -1,8 +1,16 @@
-import type { JobView, JobWhyView, RunRequest, RunView } from "../../contract/index";
+import type {
+  JobView,
+  JobWhyView,
+  OneOffRequest,
+  OneOffView,
+  RunRequest,
+  RunView,
+} from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { jobFields, jobLimits, type JobSpec } from "../../model/job";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { ControlError, stillRecovering } from "../../ports/control";
+import { oneOffOf } from "../../model/task/one-off";
 import type { TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Steps } from "../../ports/slices";
@@ -31,6 +39,7 @@ import {
 } from "./job-state";
 import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
+import { OneOffPlacer } from "./one-offs";
 import { Outbox } from "./outbox";
 import type { JobTrouble } from "./problems";
 import { runRecords, stateRecords } from "./records";
@@ -79,6 +88,7 @@ export interface JobWrite {
 export class JobsScheduler {
   readonly outbox: Outbox;
   readonly roomWants: RoomWants;
+  readonly oneOffs: OneOffPlacer;
   private readonly state: JobsState;
   private isLoaded = false;
   private hasRounds = false;
@@ -94,6 +104,7 @@ export class JobsScheduler {
     this.state = new JobsState(...world);
     this.outbox = new Outbox(this.state);
     this.roomWants = new RoomWants(this.state);
+    this.oneOffs = new OneOffPlacer(this.state);
   }
 
   /** The tasks for this node that wait until their attempts are stored. */
@@ -194,7 +205,8 @@ export class JobsScheduler {
     if (this.backlog.size > 0) return 0;
     const { agenda, nodes, jobs } = this.state;
     const clockMs = this.isReady && jobs.size > 0 ? this.nextClockCheckMs : Infinity;
-    const nextMs = Math.min(agenda.nextMs() ?? Infinity, nodes.nextMs(), clockMs);
+    const oneOffsMs = this.oneOffs.deadlineMs();
+    const nextMs = Math.min(agenda.nextMs() ?? Infinity, nodes.nextMs(), clockMs, oneOffsMs);
     return nextMs === Infinity ? undefined : nextMs;
   }
 
@@ -344,6 +356,12 @@ export class JobsScheduler {
     return viewRun(name, beginWanted(this.state, job, wanted, at));
   }
 
+  startOneOff(name: string, request: OneOffRequest, at: Instant): OneOffView {
+    const { spec } = this.wanted(name);
+    if (!spec) throw unknownJob(name);
+    return this.oneOffs.start(spec, request, at);
+  }
+
   stop(name: string, id: string): RunView {
     const job = this.wanted(name);
     const run = job.record.open.find((one) => one.id === id);
@@ -445,9 +463,12 @@ export class JobsScheduler {
   private take(event: SchedulerEvent, at: Instant): SchedulerCall[] {
     const { state } = this;
     switch (event.kind) {
-      case "offers":
-        return useOffers(state, event.offers, at);
+      case "offers": {
+        const { calls, left } = this.oneOffs.useOffers(event.offers);
+        return left.length > 0 ? [...calls, ...useOffers(state, left, at)] : calls;
+      }
       case "update":
+        if (oneOffOf(event.spec)) return this.oneOffs.takeStatus(event, at);
         return takeStatus(state, event.status, event.spec, at);
       case "inverse-offers":
         state.nodes.takeInverseOffers(event.offers, at);
@@ -469,14 +490,14 @@ export class JobsScheduler {
     this.checkClock(at);
     const due = state.agenda.take(at.nowMs);
     due.forEach((name) => this.backlog.add(name));
-    return calls.concat(this.lookAt(due, at));
+    return calls.concat(this.oneOffs.advance(at), this.lookAt(due, at));
   }
 
   /** Takes these jobs from the backlog until the slice is over, and at least one. */
   private lookAt(names: Iterable<string>, at: Instant): SchedulerCall[] {
     const { state } = this;
     const calls: SchedulerCall[] = [];
-    let seeksMore = false;
+    let seeksMore = this.oneOffs.takeNews();
     for (const name of names) {
       this.backlog.delete(name);
       const job = state.jobs.get(name);
@@ -544,7 +565,7 @@ export class JobsScheduler {
 
   /** `revive` also clears filters, so it is called only for a need that is new. */
   private askForOffers(seeksMore: boolean): "revive" | "suppress" | undefined {
-    const seeks = this.state.seeking.size > this.state.yielding.size;
+    const seeks = this.state.seeking.size > this.state.yielding.size || this.oneOffs.seeks;
     if (seeksMore || (seeks && this.suppressed)) {
       this.suppressed = false;
       return "revive";

@@ -1,8 +1,10 @@
 /** Fails a run that waits too long for a node or a volume. */
 import { jobLimits } from "../../model/job";
+import type { TaskSpec } from "../../model/task/task";
 import type { Member } from "../../model/volume/record";
 import type { Instant } from "../../ports/framework";
 import { listRefusals } from "../kit/refusals";
+import type { Volumes } from "../kit/volume-places";
 import { stopRun } from "./end";
 import type { JobState } from "./job-state";
 import { liveAttempt, type Run } from "./run";
@@ -61,8 +63,16 @@ export function volumeWaitOf(state: JobsState, run: Run): string | undefined {
 function unclaimed({ tasks, volumes }: JobsState, taskId: string): string | undefined {
   const task = tasks.get(taskId);
   if (task?.state !== "TASK_STAGING") return undefined;
-  const { volumes: mounts = [] } = task.spec;
-  return mounts
+  return volumeWaitOfMounts(volumes, task.spec.volumes, taskId);
+}
+
+/** Why a task that was launched lacks one of these volumes. undefined: it has all. */
+export function volumeWaitOfMounts(
+  volumes: Volumes,
+  mounts: TaskSpec["volumes"],
+  taskId: string,
+): string | undefined {
+  return (mounts ?? [])
     .map(({ volume, member = 0 }) =>
       whyNotFree(volume, volumes.get(volume)?.states[member], taskId),
     )

@@ -1,4 +1,6 @@
+import type { OneOffRequest } from "../../contract/index";
 import { type JobSpec, jobsRole } from "../../model/job";
+import { oneOffLabel } from "../../model/task/one-off";
 import { provisionOf } from "../../model/task/provision";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { templateOf } from "../../model/task/task";
@@ -12,6 +14,8 @@ import type { Part, Run } from "./run";
 export const frameworkName = jobsRole;
 
 const copies = 2;
+/** A shell ignores TERM, and nobody waits for its work. */
+const oneOffGraceMs = 3000;
 
 interface Started {
   readonly spec: JobSpec;
@@ -46,6 +50,22 @@ export function taskOf(started: Started, { node, attributes }: Candidate): TaskS
       ...copyLabels(started, node),
     },
     ports,
+    catalogName: undefined,
+  };
+}
+
+/** It has no label of a run, so a master before 0.5.0 kills it and does not adopt it. */
+export function oneOffTaskOf(id: string, spec: JobSpec, request: OneOffRequest): TaskSpec {
+  return {
+    id,
+    framework: frameworkName,
+    ...templateOf(spec),
+    provision: provisionOf(spec.provision, id),
+    command: request.command,
+    env: { ...spec.env, COVEY_JOB: spec.name, ...request.env },
+    killGraceMs: Math.min(spec.killGraceMs, oneOffGraceMs),
+    labels: { [taskLabels.job]: spec.name, ...oneOffLabel(request) },
+    ports: [],
     catalogName: undefined,
   };
 }

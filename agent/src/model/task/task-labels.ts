@@ -9,6 +9,8 @@ export const taskLabels = {
   run: "covey.run",
   /** The time that the run stands for, in milliseconds since 1970. */
   runTime: "covey.run-time",
+  /** The task is a one-off of its job, with these streams: `stdout,stdin,tty`. */
+  oneOff: "covey.one-off",
   /** Nodes that keep a copy of the end of the task's output, `n2,n3`. */
   outputCopies: "covey.output-copies",
   /** How much each copy holds. */

@@ -86,6 +86,13 @@ const dnsNameFields = {
   check: object({ wire: 2, fields: askedFields, says: "Decides which instances have the name." }),
 } as const;
 
+/** Systems give one of these `dnsNames` to the member that their clients use. */
+const leadingNames = ["primary", "active", "leader"];
+
+export function leadingNameOf({ dnsNames }: Pick<Template, "dnsNames">): string | undefined {
+  return dnsNames?.find(({ name }) => leadingNames.includes(name))?.name;
+}
+
 const problemFields = {
   name: text({ ...dnsNameFields.name, says: "The `cause` of the standing problem." }),
   check: object({

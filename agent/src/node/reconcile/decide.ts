@@ -11,6 +11,7 @@
  * - An ended container stays until the terminal status is acknowledged, so the status outlives the
  * agent.
  */
+import { oneOffOf } from "../../model/task/one-off";
 import { isTerminal } from "../../model/task/task";
 import type { TaskSpec, TaskState } from "../../model/task/task";
 import { outcomeOf } from "./outcome";
@@ -124,8 +125,12 @@ function afterEnd(aim: TaskAim, container: ContainerView | undefined): Step | un
     return { name: "create", taskId, spec: aim.spec };
   if (!aim.acknowledged) return undefined;
   if (!container) return { name: "forget", taskId };
-  const name = container.state === "exited" && !aim.unread ? "retire" : "remove";
-  return { name, taskId, containerId: container.id };
+  return { name: isKept(aim, container) ? "retire" : "remove", taskId, containerId: container.id };
+}
+
+/** An ended container is kept for its log. A one-off has none. */
+function isKept({ unread, spec }: TaskAim, { state }: ContainerView): boolean {
+  return state === "exited" && !unread && !oneOffOf(spec);
 }
 
 function mayStart({ state, error }: ContainerView): boolean {

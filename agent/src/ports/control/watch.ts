@@ -13,6 +13,11 @@ export interface Deed extends Words {
   readonly hasChanged?: (answer: unknown) => boolean;
 }
 
+/** Arguments may hold secrets, and so may a first word that is not the name of a program. */
+export function programOf([program = ""]: readonly string[]): Pick<Deed, "program"> {
+  return /^[\w./+-]{1,100}$/.test(program) ? { program } : {};
+}
+
 export interface AuditReport extends Words, Doer {
   /** Reports with the same key are one entry, so a report may be repeated. */
   readonly key?: string;

@@ -75,6 +75,13 @@ export class EngineCalls {
     }
   }
 
+  /** Makes a POST without a body, whose connection then carries a container's streams. */
+  hijack(path: string, query: object, abortSignal: AbortSignal): Promise<unknown> {
+    // dockerode's `attach` sends its options as a body too, and the container reads that as input.
+    const what = { path: `${path}?`, options: { _query: query }, file: Buffer.alloc(0) };
+    return this.send({ ...what, method: "POST", abortSignal, hijack: true, isStream: true });
+  }
+
   /**
    * Makes one HTTP call, where dockerode has no method that can be aborted: GET with `query`, or
    * POST of `post`. With `stream` the caller reads the answer. (A query in the path of a GET would
@@ -86,16 +93,17 @@ export class EngineCalls {
     { query, post, stream = false }: DialOptions = {},
   ): Promise<unknown> {
     const method = post ? "POST" : "GET";
+    const what = query ? { path: `${path}?`, options: { _query: query } } : { path, options: post };
+    return this.send({ ...what, method, abortSignal, isStream: stream });
+  }
+
+  private send(request: object): Promise<unknown> {
     const statusCodes = { 200: true, 201: true };
     const modem = this.docker.modem as {
       dial(request: object, done: (error: Error | null, answer: unknown) => void): void;
     };
     return new Promise((resolve, reject) => {
-      const what = query
-        ? { path: `${path}?`, options: { _query: query } }
-        : { path, options: post };
-      const request = { ...what, method, abortSignal, statusCodes, isStream: stream };
-      modem.dial(request, (error, answer) => {
+      modem.dial({ ...request, statusCodes }, (error, answer) => {
         if (error) reject(error);
         else resolve(answer);
       });

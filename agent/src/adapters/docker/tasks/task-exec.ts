@@ -2,7 +2,9 @@ import { once } from "node:events";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type Docker from "dockerode";
+import type { OneOffStreams } from "../../../model/task/one-off";
 import { ContainerError } from "../../../ports/containers";
+import type { Attach, Attachment } from "../../../ports/one-offs";
 import type { ExecRequest, ExecSession, TaskExec } from "../../../ports/task-exec";
 import type { DockerOptions } from "../docker";
 import { connectEngine, type EngineCalls } from "../engine/engine-calls";
@@ -14,7 +16,7 @@ import { ownContainer } from "./own-container";
 const exitKnownWithinMs = 5000;
 const exitAskedEveryMs = 20;
 
-export function connectDockerExec(options: DockerOptions): TaskExec {
+export function connectDockerExec(options: DockerOptions): TaskExec & { attach: Attach } {
   return new DockerExec(options);
 }
 
@@ -32,11 +34,9 @@ class DockerExec implements TaskExec {
 
   async start(taskId: string, request: ExecRequest, signal: AbortSignal): Promise<ExecSession> {
     const { command, tty, stdin } = request;
-    const id = (await ownContainer(this, this.options, taskId))?.Id;
-    if (id === undefined)
-      throw new ContainerError("not-found", `task ${taskId} has no container any more`);
+    const container = await this.containerOf(taskId);
     const exec = await this.engine.call(`preparing a command in task ${taskId}`, (abortSignal) =>
-      this.docker.getContainer(id).exec({
+      container.exec({
         Cmd: [...command],
         AttachStdin: stdin,
         AttachStdout: true,
@@ -51,15 +51,34 @@ class DockerExec implements TaskExec {
     signal.addEventListener("abort", () => stream.destroy(), { once: true });
     return new DockerExecSession(exec, stream, { tty, engine: this.engine });
   }
+
+  async attach(taskId: string, { tty, stdin }: OneOffStreams): Promise<Attachment> {
+    const container = await this.containerOf(taskId);
+    const query = { stream: true, stdin, stdout: true, stderr: true };
+    const stream = await this.engine.call(`attaching to task ${taskId}`, (signal) =>
+      this.engine.hijack(`/containers/${container.id}/attach`, query, signal),
+    );
+    return new DockerStreams(container, stream as Duplex, { tty, engine: this.engine });
+  }
+
+  private async containerOf(taskId: string): Promise<Docker.Container> {
+    const id = (await ownContainer(this, this.options, taskId))?.Id;
+    if (id === undefined)
+      throw new ContainerError("not-found", `task ${taskId} has no container any more`);
+    return this.docker.getContainer(id);
+  }
 }
 
-class DockerExecSession implements ExecSession {
+/** The streams of a command, or of a container's main process. */
+class DockerStreams<
+  Process extends { resize(size: object): Promise<unknown> },
+> implements Attachment {
   readonly output: AsyncIterable<OutputChunk>;
 
   constructor(
-    private readonly exec: Docker.Exec,
+    protected readonly process: Process,
     private readonly stream: Duplex,
-    private readonly how: { readonly tty: boolean; readonly engine: EngineCalls },
+    protected readonly how: { readonly tty: boolean; readonly engine: EngineCalls },
   ) {
     // Handled here for writers; readers of the output get the error too.
     stream.on("error", () => undefined);
@@ -79,16 +98,22 @@ class DockerExecSession implements ExecSession {
 
   async resize(columns: number, rows: number): Promise<void> {
     await this.how.engine.call("setting the size of a command's terminal", (abortSignal) =>
-      this.exec.resize({ w: columns, h: rows, abortSignal }),
+      this.process.resize({ w: columns, h: rows, abortSignal }),
     );
   }
 
+  close(): void {
+    this.stream.destroy();
+  }
+}
+
+class DockerExecSession extends DockerStreams<Docker.Exec> implements ExecSession {
   async exitCode(): Promise<number> {
     const untilMs = performance.now() + exitKnownWithinMs;
     for (;;) {
       const { ExitCode, Running } = await this.how.engine.call(
         "asking how a command ended",
-        (abortSignal) => this.exec.inspect({ abortSignal }),
+        (abortSignal) => this.process.inspect({ abortSignal }),
       );
       if (!Running && ExitCode !== null) return ExitCode;
       if (performance.now() > untilMs)

@@ -1,4 +1,5 @@
 /** The logs and statistics of tasks' containers. They are read apart from the worker. */
+import { Readable } from "node:stream";
 import type Docker from "dockerode";
 import type { OutputLine, OutputQuery, TaskOutput, TaskUsage } from "../../../ports/task-output";
 import type { DockerOptions } from "../docker";
@@ -37,6 +38,7 @@ class DockerOutput implements TaskOutput {
     signal: AbortSignal,
   ): Promise<AsyncIterable<readonly OutputLine[]> | undefined> {
     const own = await ownContainer(this, this.options, taskId, { ended: true });
+    if (own?.HostConfig.LogConfig?.Type === "none") return noLog();
     const since = query.sinceMs === undefined ? undefined : (query.sinceMs / 1000).toFixed(3);
     return own && untilBreak(readLog(engineLog(this, own), { ...query, since }, signal));
   }
@@ -57,6 +59,12 @@ class DockerOutput implements TaskOutput {
     );
     return usageOf(stats as EngineStats);
   }
+}
+
+function noLog(): AsyncIterable<readonly OutputLine[]> {
+  const text = Buffer.from("(a one-off command has no log: only its terminal shows its output)");
+  const time = new Date().toISOString().replace("Z", "000000Z");
+  return Readable.from([[{ time, stream: "stderr", text, isEnd: true }]]);
 }
 
 const newline = Buffer.from("\n");
