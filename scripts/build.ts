@@ -13,6 +13,7 @@ import { errorMessage } from "../agent/src/model/error-message";
 import { isPartOfProgram } from "../constructs/src/program-text";
 import { bundleAgent, bundleProvider } from "./bundle";
 import { run } from "./command";
+import { llmsTxt } from "./docs/llms-txt";
 import { hashOf } from "./hash";
 import { agentBundle, coveyDir, providerBundle, providerLibraries, repository } from "./paths";
 
@@ -55,6 +56,7 @@ const outputs = [
  * are up to date.
  */
 export async function build(options: BuildOptions = {}): Promise<void> {
+  writeLlmsTxt();
   const stamp = hashOf(
     inputs.map((path) => join(repository, path)),
     (path) => path.endsWith(".test.ts"),
@@ -65,6 +67,13 @@ export async function build(options: BuildOptions = {}): Promise<void> {
   mkdirSync(coveyDir, { recursive: true });
   writeFileSync(`${stampFile}.new`, stamp);
   renameSync(`${stampFile}.new`, stampFile);
+}
+
+/** It is no input of the stamp, so that an edit of the manual builds nothing else. */
+function writeLlmsTxt(): void {
+  const read = (path: string): string => readFileSync(join(repository, path), "utf8");
+  const { description } = JSON.parse(read("package.json")) as { readonly description: string };
+  writeFileSync(join(repository, "llms.txt"), llmsTxt(read("docs/README.md"), description));
 }
 
 function isBuilt(stamp: string): boolean {
