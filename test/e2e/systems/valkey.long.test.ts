@@ -6,7 +6,6 @@ import { loadavg } from "node:os";
 import { type Cluster, Constraint, Size, type ValkeyProps } from "@covey/constructs";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { ensureValkeyImage } from "../../../scripts/images/valkey-image";
-import type { LabHost } from "../../../scripts/lab/lab-host";
 import { waitFor, waitToPass } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { containersOf, shellIn } from "../lab-containers";
@@ -29,7 +28,7 @@ const patience = { deadlineMs: 240_000, everyMs: 1000, explain };
 const apps = ["cluster", "bridge"] as const;
 type App = (typeof apps)[number];
 
-function declare(cluster: Cluster, props: ValkeyProps): void {
+function declare(cluster: Cluster, props: ValkeyProps, hasCopy: boolean): void {
   const small = {
     image: place.image(images.valkey),
     memory: Size.mebibytes(128),
@@ -45,6 +44,8 @@ function declare(cluster: Cluster, props: ValkeyProps): void {
     ...props,
   });
   cluster.scope("staging").addValkey("queue", small);
+  const restoreFrom = { ...place.repository(images.restic, "h4"), volume: "queue" };
+  if (hasCopy) cluster.addValkey("copy", { ...small, port: 6380, restoreFrom });
   for (const app of apps)
     for (const command of ["produce", "work"])
       cluster.addService(`${app}-${command}`, {
@@ -59,15 +60,15 @@ function declare(cluster: Cluster, props: ValkeyProps): void {
       });
 }
 
-async function deploy(props: ValkeyProps): Promise<void> {
-  place.write((cluster) => declare(cluster, props));
+async function deploy(props: ValkeyProps, hasCopy = false): Promise<void> {
+  place.write((cluster) => declare(cluster, props, hasCopy));
   const outcome = await place.project.start("apply", "-auto-approve").ended;
   if (outcome.code !== 0) process.stderr.write(await explain());
   expectDone(outcome);
 }
 
-/** Waits until this many members are ready. Resolves to the primary's host. */
-function whole(members = 3, service = "queue"): Promise<LabHost> {
+/** Waits until this many members are ready. Resolves to the name of the primary's host. */
+function whole(members = 3, service = "queue"): Promise<string> {
   return waitFor(`${members} members of ${service}`, patience, async () => {
     const containers = await containersOf(lab, `${service}.`);
     const reports = await Promise.all(containers.map((one) => shellIn(one, "cat /tmp/report")));
@@ -76,7 +77,7 @@ function whole(members = 3, service = "queue"): Promise<LabHost> {
     expect(tasks.filter((one) => one.healthy && one.state === "TASK_RUNNING")).toHaveLength(
       members,
     );
-    return containers.find((_, at) => reports[at]?.includes("leads=1"))?.host;
+    return containers.find((_, at) => reports[at]?.includes("leads=1"))?.host.name;
   });
 }
 
@@ -151,22 +152,27 @@ it("grows to three members with its data, beside the Valkey of another scope", a
   expect((await cli("staging-queue", "dbsize")).trim()).toBe("0");
 });
 
-it("lets work go on without a restart of the apps when the primary's host dies", async () => {
-  const former = await whole();
-  const containers = await appContainers();
-  expect(containers.trim().split("\n")).toHaveLength(4);
-  const beforeMs = Date.now();
-  await former.kill();
-  // Killing takes a moment, in which the former primary may still do a job.
-  const deadMs = Date.now();
-  for (const app of apps) {
-    const seconds = (await workGoesOn(app, deadMs)) + (deadMs - beforeMs) / 1000;
-    report(`the primary's host died: work on '${app}' went on after`, seconds);
-  }
-  expect(await appContainers()).toBe(containers);
-  await lab.boot(former.name);
-  expect(await whole()).not.toBe(former);
-});
+it.each([1, 2])(
+  "goes on without a restart of the apps when the primary's host dies (%i)",
+  async () => {
+    const former = await whole();
+    const { master } = await covey.json("status");
+    const event = `the primary's host died${master?.name === former ? " with the master" : ""}`;
+    const containers = await appContainers();
+    expect(containers.trim().split("\n")).toHaveLength(4);
+    const beforeMs = Date.now();
+    await lab.host(former).kill();
+    // Killing takes a moment, in which the former primary may still do a job.
+    const deadMs = Date.now();
+    for (const app of apps) {
+      const seconds = (await workGoesOn(app, deadMs)) + (deadMs - beforeMs) / 1000;
+      report(`${event}: work on '${app}' went on after`, seconds);
+    }
+    expect(await appContainers()).toBe(containers);
+    await lab.boot(former);
+    expect(await whole()).not.toBe(former);
+  },
+);
 
 it("loses no job in an update, or when the primary's node is drained", async () => {
   const sinceMs = Date.now();
@@ -175,16 +181,18 @@ it("loses no job in an update, or when the primary's node is drained", async () 
   expect(await cli("queue", "config", "get", "hz")).toMatch(/^hz\s+20/);
   await expectNoJobLost("an update", sinceMs);
   const drainMs = Date.now();
-  await covey("drain", former.name);
+  await covey("drain", former);
   expect(await whole(2)).not.toBe(former);
-  await covey("undrain", former.name);
+  await covey("undrain", former);
   await whole();
   await expectNoJobLost("a drain", drainMs);
 });
 
 it("does not let a primary lead that is replaced with an empty volume", async () => {
   const former = await whole();
-  const [container] = (await containersOf(lab, "queue.")).filter(({ host }) => host === former);
+  const [container] = (await containersOf(lab, "queue.")).filter(
+    ({ host }) => host.name === former,
+  );
   const member = container ? (await shellIn(container, "echo $COVEY_MEMBER")).trim() : "";
   await covey("volumes", "replace", "queue", "--member", member);
   await waitFor("the member's container to end", patience, async () => {
@@ -219,4 +227,11 @@ it("shrinks to one member, and loses no job", async () => {
   await deploy({ settings: { hz: 20 }, members: 1 });
   await whole(1);
   await expectNoJobLost("three members became one", sinceMs);
+});
+
+it("changes its password with its clients, and starts another Valkey from its backup", async () => {
+  await deploy({ settings: { hz: 20 }, members: 1, password: "the second" }, true);
+  for (const app of apps) await workGoesOn(app);
+  await whole(3, "copy");
+  expect(await cli("copy", "get", "stage")).toContain("production");
 });
