@@ -11,7 +11,7 @@ import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Ground } from "./members/ground";
-import { Node } from "./node";
+import { amountUnits, Node } from "./node";
 import type { Encryption, Firewall, Network, NodeOptions, NodeProps } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
@@ -23,7 +23,7 @@ import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
 import { cephUnits } from "./systems/units";
 import { checkNodesFor } from "./too-few-nodes";
-import { amountUnits, backupUnits } from "./units";
+import { backupUnits } from "./units";
 import type { DataVolume, DataVolumeProps } from "./volume";
 import { inFull, type Units, type Written } from "./written";
 

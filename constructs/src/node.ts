@@ -9,8 +9,10 @@ import { readable } from "./literal";
 import { checkedName } from "./names";
 import { nextDockerAddress, nextLocalAddress } from "./next-address";
 import type { Size } from "./size";
-import { amountUnits } from "./units";
 import { inFull, type Written } from "./written";
+
+/** Which props of a node's resources, a reservation or a role are sizes. */
+export const amountUnits = { memory: "size", disk: "size" } as const;
 
 export interface NodeResources {
   /** Processors for tasks. @default the machine's processors */

@@ -1,13 +1,10 @@
-/** Which props of the constructs are sizes and times. */
+/** Which props of services, jobs, volumes and members are sizes and times. */
 import type { JobProps } from "./job";
 import type { MemberProps } from "./members/member-props";
 import type { ServiceProps } from "./service";
 import type { Backup, DataVolumeProps } from "./volume";
 import type { WorkloadProps } from "./workload";
 import type { Units } from "./written";
-
-/** Of a node, a reservation or a role. */
-export const amountUnits = { memory: "size", disk: "size" } as const;
 
 const workloadUnits: Units<WorkloadProps> = {
   memory: "size",
