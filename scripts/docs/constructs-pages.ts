@@ -56,7 +56,7 @@ export function constructsPages(sources: string): ReadonlyMap<string, string> {
 
 const introduction = `What the package \`covey\` exports. [Constructs](../../start/constructs.md) shows how the parts fit together.
 
-Props are read-only. A construct's \`resource\` is its Terraform resource, whose [attributes](../../resources) also list the limits of each value.`;
+Props are read-only. Sizes and times may be [texts](../../start/constructs.md#sizes-and-times) such as \`"512MiB"\` and \`"30s"\`. A construct's \`resource\` is its Terraform resource, whose [attributes](../../resources) also list the limits of each value.`;
 
 type Links = ReadonlyMap<string, string>;
 
