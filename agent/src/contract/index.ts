@@ -23,6 +23,8 @@ export {
 export { clusterNetwork, isolations, networkRange } from "../model/node/cluster-network";
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
+export { type Claim, claimsOf, clashes, domainProblems, type DomainView } from "./domain";
+export { routeNames } from "../model/routes";
 export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";
 export { isPublicAddress } from "../model/private-address";

@@ -318,6 +318,22 @@ const rows = {
       page: "guides/https",
       alert: { ofLostNode: "never" },
     },
+    domains: {
+      meaning:
+        "The service has `domains`, but no load balancer serves them, or another service has one of them too.",
+      remedy:
+        "Deploy a load balancer with `servesDomains: true`, or deploy one of the two services without the domain.",
+      page: "guides/domains",
+      alert: { ofLostNode: "never" },
+    },
+    routes: {
+      meaning:
+        "An instance of this load balancer lacks a route or a certificate of a service's `domains`. It serves the others.",
+      remedy:
+        "If HAProxy refuses a certificate, run `covey renew` for its service. Otherwise run `covey restart NAME`.",
+      page: "guides/domains",
+      alert: { ofLostNode: "never" },
+    },
     "own-certificate": {
       meaning:
         "A certificate in `https.certificates` expires within 14 days. It is an error once it has expired.",

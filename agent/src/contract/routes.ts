@@ -14,6 +14,7 @@ import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, OneOffView, RunView } from "./job";
 import type { Objection, ShutdownView } from "./maintenance";
+import type { DomainView } from "./domain";
 import type { ClusterNetworkView } from "./network";
 import type { SecretsView } from "./new-secrets";
 import type { NotifyView } from "./notify";
@@ -311,6 +312,8 @@ export const api = {
   owners: get("/v1/owners").answers<OwnersView>(),
   /** The nodes' subnets of the cluster network, and the tasks that its isolation does not restrict. */
   network: get("/v1/network").answers<ClusterNetworkView>(),
+  /** The `domains` of all services, and the hosts that the load balancers which serve them name. */
+  domains: get("/v1/domains").answers<DomainView[]>(),
   /** A deploy enters its stack before it creates the thing. Needs the right to change things of this kind. */
   putOwner: put("/v1/owners/:kind/:name", { body: "ownerSchema" }).answers(),
   /** The thing then belongs to every stack that has it in its state. */

@@ -5,6 +5,7 @@ import { serviceFields, serviceInputFields, servicePattern } from "../model/serv
 import type { ShownProvision } from "../model/task/provision";
 import { stopCommands, type StopReason } from "../model/task/stop";
 import { containerProblems } from "./container";
+import { domainProblems, type RoutesView } from "./domain";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
 import { schemaOf } from "./from-definition";
@@ -42,6 +43,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
     problemsOf({ ...service, instances: service.instances === 1 ? undefined : service.instances }),
   ),
   ...portProblems(service),
+  ...domainProblems(service),
   ...within("health", checkProblems(service.health, service.ports)),
   ...within("readiness", checkProblems(service.readiness, service.ports)),
   ...within("container", containerProblems(service.container ?? {})),
@@ -269,7 +271,10 @@ export interface ServiceView {
   readonly stopRefused?: StopRefusal | undefined;
   /** The output of the failing checks in `problems`. undefined: none fails. */
   readonly reports?: readonly Report[] | undefined;
+  /** With `domains`, it sums up their certificates. */
   readonly certificate?: CertificateView | undefined;
+  /** undefined: the service has no `domains`. */
+  readonly routes?: RoutesView | undefined;
   /**
    * The job that must succeed before this version starts (`beforeUpdate`). undefined: none is
    * awaited.

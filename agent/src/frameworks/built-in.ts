@@ -11,6 +11,7 @@ import { AlertsFramework } from "./alerts/alerts";
 import { alertsFramework } from "./alerts/commands";
 import type { AlertsWorld } from "./alerts/watch";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
+import { DomainsFramework, domainsFramework } from "./domains/domains";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { eitherOwner } from "./kit/job-owner";
@@ -34,6 +35,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   maintenanceFramework,
   ownersFramework,
   networkFramework,
+  domainsFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -67,18 +69,28 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       // Version 0.2.0 stored certificates among the records of services.
       { ...hostOf(certificatesFramework.name), records: servicesHost.records },
       adapters,
-      () => services,
+      { services: () => services, changed: () => domains.changed() },
     );
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
       catalog: adapters.catalog,
       askMember: adapters.askMember,
       askSelfTest: adapters.askSelfTest,
       certificates,
+      domains: {
+        claim: (spec, store) => domains.claims.claim(spec, store),
+        view: (spec) => domains.view(spec),
+      },
       facts,
       step: (step, at) => jobs.step(step, at),
       renewStep: (step) => jobs.renewStep(step),
       jobs: () => jobs.definitions(),
       refuseRemoval: (service) => refuseRemoval(volumes.registry, service),
+    });
+    const owners = new OwnersFramework(hostOf(ownersFramework.name));
+    const domains: DomainsFramework = new DomainsFramework(hostOf(domainsFramework.name), {
+      services,
+      certificates: certificates.ofDomains,
+      owners: () => owners.commands.owners(),
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
     const volumes: VolumesFramework = new VolumesFramework(hostOf(volumesFramework.name), {
@@ -104,7 +116,8 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [imagesFramework.name, images],
       [backupsFramework.name, backups],
       [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
-      [ownersFramework.name, new OwnersFramework(hostOf(ownersFramework.name))],
+      [ownersFramework.name, owners],
+      [domainsFramework.name, domains],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);
   };

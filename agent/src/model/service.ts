@@ -1,5 +1,6 @@
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, map, object, text, whole } from "./definition/field";
+import { domainsMost } from "./routes";
 import { instancesMost, scaleFields } from "./scale";
 import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
@@ -100,20 +101,16 @@ const updateFields = {
   }),
 } as const;
 
-/** A certificate that the cluster gets by ACME (RFC 8555) and renews. */
-const certificateFields = {
-  domains: list({
-    of: text({
-      pattern: {
-        regex:
-          /^(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
-        rule: "a domain in lower case, such as shop.example.org, without a wildcard",
-      },
-    }),
-    min: 1,
-    max: 100,
-    says: "The domains, which must lead to the instances of this service. The first is the certificate's name.",
-  }),
+const domain = text({
+  pattern: {
+    regex:
+      /^(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
+    rule: "a domain in lower case, such as shop.example.org, without a wildcard",
+  },
+});
+
+/** An authority that issues certificates by ACME (RFC 8555). */
+const authorityFields = {
   email: text({
     inPlace: true,
     optional: true,
@@ -131,6 +128,22 @@ const certificateFields = {
     max: 65_536,
     says: "The certificate, as PEM, that signs the certificate of a private authority's directory.",
   }),
+} as const;
+
+/** A certificate that the cluster gets and renews. */
+const certificateFields = {
+  domains: list({
+    of: domain,
+    min: 1,
+    max: 100,
+    says: "The domains, which must lead to the instances of this service. The first is the certificate's name.",
+  }),
+  ...authorityFields,
+} as const;
+
+const servingFields = {
+  https: flag({ default: false, says: "The cluster gets a certificate for each domain." }),
+  ...authorityFields,
 } as const;
 
 const time = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
@@ -316,6 +329,20 @@ export const serviceFields = {
     fields: certificateFields,
     says: "A certificate that the cluster gets by ACME and renews. Instances find it with its key in `/run/secrets/certificate.pem`. They must answer the authority on port 80, as a load balancer with `https` does.",
   }),
+  domains: list({
+    inPlace: true,
+    optional: true,
+    since: "0.5.0",
+    of: domain,
+    max: domainsMost,
+    says: "Load balancers with `serves_domains` lead the requests for these hosts to the service's first port, and get their certificates.",
+  }),
+  servesDomains: object({
+    optional: true,
+    since: "0.5.0",
+    fields: servingFields,
+    says: "Only for the service of a `covey_load_balancer`, which sets it: the instances serve the `domains` of all services.",
+  }),
   rebalance: flag({
     inPlace: true,
     optional: true,
@@ -337,6 +364,15 @@ export type ServiceSpec = StoredOf<typeof serviceFields>;
 export type ServicePort = ServiceSpec["ports"][number];
 export type Constraint = ServiceSpec["constraints"][number];
 export type CertificateTerms = NonNullable<ServiceSpec["certificate"]>;
+export type AuthorityTerms = Omit<CertificateTerms, "domains">;
+
+/** The authority whose challenges the service answers. undefined: it gets no certificate. */
+export function authorityOf({
+  certificate,
+  servesDomains,
+}: Pick<ServiceSpec, "certificate" | "servesDomains">): AuthorityTerms | undefined {
+  return certificate ?? (servesDomains?.https ? servesDomains : undefined);
+}
 
 /** Whether the service has something that a successor with another name could not share with it. */
 export function endsAtOnce(service: {
@@ -356,7 +392,7 @@ export const serviceInputFields = {
 
 export type ServiceInput = InputOf<typeof serviceInputFields>;
 
-/** The secrets that the cluster adds to a service with `certificate`. */
+/** The secrets that the cluster adds to a service that has an authority. */
 export const certificateSecrets = {
   thumbprint: "acme-thumbprint",
   certificate: "certificate.pem",

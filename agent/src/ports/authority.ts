@@ -6,6 +6,8 @@ export interface Authority {
   thumbprint(accountKey: string): string;
   /** When the first certificate in the PEM text expires, in calendar time. undefined: it has none. */
   expiryOf(pem: string): number | undefined;
+  /** The host names of the first certificate in the PEM text, also those such as `*.example.org`. */
+  namesOf(pem: string): readonly string[];
   /**
    * Gets a certificate. The authority checks each domain by HTTP (`http-01`), and whoever serves the
    * domain must answer. Rejects with AuthorityError.

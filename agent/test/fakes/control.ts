@@ -460,6 +460,7 @@ export class FakeControl
     const own = new Map<string, object>([
       ["jobs", this.jobs],
       ["network", { problems: () => [] }],
+      ["domains", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;
   }

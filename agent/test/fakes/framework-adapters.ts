@@ -9,6 +9,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
     newKey: absent,
     thumbprint: () => "",
     expiryOf: () => undefined,
+    namesOf: () => [],
     order: absent,
     renewalWindow: absent,
   },

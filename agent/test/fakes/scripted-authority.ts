@@ -34,6 +34,11 @@ export class ScriptedAuthority implements Authority {
     return undefined;
   }
 
+  /** A text that stands for a brought certificate is its host names. */
+  namesOf(pem: string): string[] {
+    return pem.split(" ");
+  }
+
   thumbprint(accountKey: string): string {
     return `thumbprint-${accountKey.trim().split(" ").at(-1) ?? ""}`;
   }

@@ -6,9 +6,16 @@ export const builtInNames = builtInFrameworks
   .map(({ name }) => name)
   .filter(
     (name) =>
-      !["alerts", "certificates", "images", "backups", "maintenance", "owners", "network"].includes(
-        name,
-      ),
+      ![
+        "alerts",
+        "certificates",
+        "images",
+        "backups",
+        "maintenance",
+        "owners",
+        "network",
+        "domains",
+      ].includes(name),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));
 export const builtInRoles = [...builtInNames].sort().map((name) => ({ name }));

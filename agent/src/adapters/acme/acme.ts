@@ -28,6 +28,14 @@ export const acmeAuthority: Authority = {
       return undefined;
     }
   },
+  namesOf: (pem) => {
+    try {
+      const names = new X509Certificate(pem).subjectAltName?.toLowerCase().split(", ") ?? [];
+      return names.flatMap((name) => (name.startsWith("dns:") ? name.slice("dns:".length) : []));
+    } catch {
+      return [];
+    }
+  },
   order: async (order) => placeOrder(await import("acme-client"), order),
   renewalWindow: askRenewalWindow,
 };

@@ -1,7 +1,7 @@
 import type { CertificateView } from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
 import { Semaphore } from "../../model/semaphore";
-import type { ServiceSpec } from "../../model/service";
+import { authorityOf, type ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
@@ -11,6 +11,7 @@ import { Accounts } from "./accounts";
 import { broughtProblems } from "./brought";
 import { Certificate, type CertificateParts, type Instances } from "./certificate";
 import { Deliveries } from "./deliveries";
+import { DomainCertificates } from "./domain-certificates";
 import { certificateMetrics, type CertificatesCommands } from "./metrics";
 import {
   type Equipment,
@@ -46,6 +47,12 @@ interface Services extends Instances {
   equipAgain(service: string): Promise<void>;
 }
 
+interface Others {
+  readonly services: () => Services;
+  /** The certificates of domains may have changed. */
+  readonly changed: () => void;
+}
+
 /**
  * Gets the certificates of services from authorities and renews them. Keys and certificates are in
  * the records, so they outlive services and masters. Services with the same domains share one.
@@ -59,6 +66,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
       ),
   };
   readonly shown = withoutOwn;
+  readonly ofDomains: DomainCertificates;
   private readonly records: CertificateRecords;
   private readonly accounts: Accounts;
   private readonly deliveries: Deliveries;
@@ -68,14 +76,20 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   private wanted: readonly ServiceSpec[] = [];
   /** A certificate's record could not be read in this term. */
   private lacksCertificate = false;
+  private isRead = false;
   private readonly arranging: RetryLoop;
   private loading: Promise<void> | undefined;
 
   constructor(
     private readonly host: FrameworkHost,
     private readonly world: Pick<CertificateParts, "authority" | "resolver">,
-    private readonly services: () => Services,
+    private readonly others: Others,
   ) {
+    this.ofDomains = new DomainCertificates(world.authority, {
+      isRead: () => this.isRead,
+      find: (key) => this.certificates.get(key),
+      nearest: (domain) => this.nearest([domain]),
+    });
     this.records = new CertificateRecords(host, world.authority);
     this.accounts = new Accounts(host, world.authority, this.records);
     this.arranging = new RetryLoop(host, {
@@ -85,7 +99,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     });
     this.deliveries = new Deliveries(host, (name) => {
       // If it fails, it is asked again.
-      services().equipAgain(name).catch(tolerate(host, "giving a service its certificate"));
+      others.services().equipAgain(name).catch(tolerate(host, "giving a service its certificate"));
     });
   }
 
@@ -94,9 +108,10 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
    * `store-unavailable`.
    */
   async equip(spec: ServiceSpec): Promise<ServiceSpec> {
-    if (!spec.certificate) return spec;
+    const terms = authorityOf(spec);
+    if (!terms) return spec;
     await this.load();
-    await this.accounts.at(directoryOf(spec.certificate));
+    await this.accounts.at(directoryOf(terms));
     return this.equipNow(spec);
   }
 
@@ -107,33 +122,34 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   }
 
   desired(state: DesiredState): SchedulerCall[] {
-    const wanted = this.services()
-      .wanted(state)
-      .filter(({ certificate }) => certificate);
+    const wanted = this.others.services().wanted(state).filter(authorityOf);
     // A cluster without certificates reads nothing.
     if (wanted.length === 0 && this.wanted.length === 0) return [];
     this.wanted = wanted;
+    this.ofDomains.take(Object.values(state.services));
     this.arranging.now();
     return [];
   }
 
   /** Orders a new certificate for the service now. Throws ControlError. */
-  async renew({ name, certificate }: ServiceSpec): Promise<void> {
-    if (!certificate)
+  async renew(spec: ServiceSpec): Promise<void> {
+    const { name, certificate } = spec;
+    if (!this.view(spec))
       throw new ControlError(
         "conflict",
         `the cluster gets no certificate for service '${name}': give it domains, or replace your own certificate by a deploy`,
       );
     await this.load();
     // A certificate that is not known yet is ordered as soon as it is.
-    await this.certificates
-      .get(certificateKey(directoryOf(certificate), certificate.domains))
-      ?.renew();
+    const due = certificate
+      ? [this.certificates.get(certificateKey(directoryOf(certificate), certificate.domains))]
+      : this.ofDomains.toRenew(spec);
+    for (const one of due) await one?.renew();
   }
 
   view(spec: ServiceSpec): CertificateView | undefined {
     const { certificate } = spec;
-    if (!certificate) return undefined;
+    if (!certificate) return this.ofDomains.viewOf(spec.domains ?? []);
     const { domains } = certificate;
     const found = this.certificates.get(certificateKey(directoryOf(certificate), domains));
     const needs = found?.issued && this.equipmentFor(spec);
@@ -154,9 +170,13 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
 
   private async arrange(): Promise<void> {
     await this.load();
-    for (const { directory } of wishesOf(this.wanted).values()) await this.accounts.at(directory);
+    for (const terms of this.wanted.flatMap((spec) => authorityOf(spec) ?? []))
+      await this.accounts.at(directoryOf(terms));
     // Others may be wanted by now.
-    const wishes = wishesOf(this.wanted);
+    const asked = this.wanted.flatMap(({ name: service, certificate: terms }) =>
+      terms ? { service, terms } : [],
+    );
+    const wishes = wishesOf([...asked, ...this.ofDomains.asked()]);
     for (const [key, certificate] of this.certificates) {
       certificate.want(wishes.get(key));
       if (certificate.forgetIfSpent()) this.certificates.delete(key);
@@ -170,6 +190,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   }
 
   private deliver(): void {
+    this.others.changed();
     const services = new Set(this.wanted.map(({ name }) => name));
     this.deliveries.forget((service) => services.has(service));
     for (const spec of this.wanted) {
@@ -178,11 +199,12 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     }
   }
 
-  private equipmentFor({ name, certificate: terms }: ServiceSpec): Equipment | undefined {
-    if (!terms) return undefined;
-    const directory = directoryOf(terms);
+  private equipmentFor(spec: ServiceSpec): Equipment | undefined {
+    const [{ name, certificate: terms }, authority] = [spec, authorityOf(spec)];
+    if (!authority) return undefined;
+    const directory = directoryOf(authority);
     const account = this.accounts.known(directory);
-    if (!account) return undefined;
+    if (!account || !terms) return account && { thumbprint: account.thumbprint, issued: undefined };
     const own = this.certificates.get(certificateKey(directory, terms.domains));
     const { issued } = own?.issued ? own : (this.nearest(terms.domains) ?? {});
     // The service may have the last readable copy, and must not lose HTTPS.
@@ -213,11 +235,19 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     this.lacksCertificate = lacksCertificate;
     this.accounts.take(accounts);
     for (const [id, stored] of certificates) this.add(id, stored);
+    this.isRead = true;
   }
 
   private add(id: string, stored: StoredCertificate): Certificate {
     const { host, records, orders, accounts } = this;
-    const parts = { ...this.world, host, records, orders, accounts, instances: this.services() };
+    const parts = {
+      ...this.world,
+      host,
+      records,
+      orders,
+      accounts,
+      instances: this.others.services(),
+    };
     const added = new Certificate({ ...parts, issued: () => this.deliver() }, id, stored);
     this.certificates.set(certificateKey(stored.directory, stored.domains), added);
     return added;

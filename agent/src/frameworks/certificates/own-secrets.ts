@@ -1,9 +1,8 @@
-import { certificateSecrets as names, type ServiceSpec } from "../../model/service";
+import { authorityOf, certificateSecrets as names, type ServiceSpec } from "../../model/service";
 import type { SecretFile } from "../../model/task/provision";
 
 /** A definition, or what users see of it. */
-interface Equipped {
-  readonly certificate?: unknown;
+interface Equipped extends Pick<ServiceSpec, "certificate" | "servesDomains"> {
   readonly provision?:
     { readonly secrets?: readonly Pick<SecretFile, "name" | "digest">[] | undefined } | undefined;
 }
@@ -20,7 +19,7 @@ export function secretOf(issued: {
   readonly chain: string;
   readonly key: string;
   readonly fingerprint: string;
-}): Equipment["issued"] {
+}): NonNullable<Equipment["issued"]> {
   const { chain, key, fingerprint } = issued;
   return { value: `${chain.trimEnd()}\n${key.trimEnd()}\n`, digest: fingerprint };
 }
@@ -43,8 +42,8 @@ export function withOwn(spec: ServiceSpec, { thumbprint, issued }: Equipment): S
 
 /** Without the cluster's own secrets: what users see. */
 export function withoutOwn<T extends Equipped>(spec: T): T {
-  const { certificate, provision } = spec;
-  if (!certificate || !provision?.secrets) return spec;
+  const { provision } = spec;
+  if (!authorityOf(spec) || !provision?.secrets) return spec;
   const own: readonly string[] = Object.values(names);
   const secrets = provision.secrets.filter(({ name }) => !own.includes(name));
   const { secrets: _, ...others } = provision;

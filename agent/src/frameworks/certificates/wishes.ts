@@ -1,4 +1,4 @@
-import type { CertificateTerms, ServiceSpec } from "../../model/service";
+import type { AuthorityTerms, CertificateTerms } from "../../model/service";
 
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 
@@ -15,7 +15,7 @@ export interface Wish {
   readonly terms: string;
 }
 
-export function directoryOf({ directory = letsEncrypt }: CertificateTerms): string {
+export function directoryOf({ directory = letsEncrypt }: AuthorityTerms): string {
   return directory;
 }
 
@@ -24,20 +24,18 @@ export function certificateKey(directory: string, domains: readonly string[]): s
   return JSON.stringify([directory, ...new Set([...domains].sort())]);
 }
 
-interface Asked {
+export interface Asked {
+  /** Its instances answer the authority. */
   readonly service: string;
-  readonly directory: string;
   readonly terms: CertificateTerms;
 }
 
 /** By `certificateKey`. */
-export function wishesOf(services: readonly ServiceSpec[]): Map<string, Wish> {
-  const asked = services.flatMap(({ name: service, certificate: terms }) =>
-    terms ? { service, directory: directoryOf(terms), terms } : [],
-  );
+export function wishesOf(asked: readonly Asked[]): Map<string, Wish> {
   const emails = emailsOf(asked);
   const wishes = new Map<string, Wish>();
-  for (const { service, directory, terms } of asked) {
+  for (const { service, terms } of asked) {
+    const directory = directoryOf(terms);
     const key = certificateKey(directory, terms.domains);
     const { email, directoryCa } = terms;
     const first = wishes.get(key);
@@ -56,8 +54,9 @@ export function wishesOf(services: readonly ServiceSpec[]): Map<string, Wish> {
 /** By directory, in an order that does not depend on the services'. */
 function emailsOf(asked: readonly Asked[]): Map<string, readonly string[]> {
   const found = new Map<string, Set<string>>();
-  for (const { directory, terms } of asked) {
+  for (const { terms } of asked) {
     if (terms.email === undefined) continue;
+    const directory = directoryOf(terms);
     found.set(directory, (found.get(directory) ?? new Set()).add(terms.email));
   }
   return new Map([...found].map(([directory, emails]) => [directory, [...emails].sort()]));

@@ -12,6 +12,7 @@ import type { DesiredState } from "../../model/desired-state";
 import { errorMessage } from "../../model/error-message";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
+import { mainPortOf } from "../../model/task/task-labels";
 import type { Catalog } from "../../ports/catalog";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
@@ -48,7 +49,13 @@ import type { KernelView } from "./views/explain";
 import { SpecWriter } from "./versions/spec-writer";
 import { frameworkName } from "./placement/task";
 import { isUnread, wantedServices } from "./state/unread";
-import { inheritVersion, sameContainers, sameSpec, specVersion } from "./versions/version";
+import {
+  inheritVersion,
+  sameContainers,
+  sameSpec,
+  specVersion,
+  withDomainsOf,
+} from "./versions/version";
 
 /** Instances move to a node that has been there for so long. */
 const joinedMs = 10_000;
@@ -75,6 +82,11 @@ interface ServicesWorld {
     shown(spec: ServiceView["spec"]): ServiceView["spec"];
     renew(spec: ServiceSpec): Promise<void>;
     view(spec: ServiceSpec): CertificateView | undefined;
+  };
+  readonly domains?: {
+    /** Calls `store` unless a domain is taken. Throws ControlError. */
+    claim(spec: ServiceSpec, store: () => Promise<ServiceView>): Promise<ServiceView>;
+    view(spec: ServiceSpec): ServiceView["routes"];
   };
   readonly jobs?: RetirementParts["jobs"];
   /** Throws ControlError if the data of volumes needs the service. */
@@ -326,6 +338,14 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return this.queries.readyOn(name);
   }
 
+  /** `ADDRESS:PORT` of the instances that shall get requests. */
+  serversOf(name: string): string[] {
+    return this.queries.serving(name).flatMap(({ node, spec }) => {
+      const [address, port] = [this.host.addressOf(node), mainPortOf(spec)];
+      return address === undefined || port === undefined ? [] : `${address}:${port}`;
+    });
+  }
+
   hasUnready(name: string): boolean {
     return this.queries.hasUnready(name);
   }
@@ -377,9 +397,14 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return inTurn(this.host, () => this.view(change.after.name));
   }
 
-  /** Writes only what changes. */
   private async put(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     await this.host.settled();
+    const store = (): Promise<ServiceView> => this.store(asked, by);
+    return this.world.domains?.claim(asked, store) ?? store();
+  }
+
+  /** Writes only what changes. */
+  private async store(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     await this.hostVariable.marked();
     this.refuseWrongVolumes(asked);
     await this.versions.endRollback(asked.name);
@@ -499,7 +524,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         to === undefined ? "conflict" : "not-found",
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
-    const after = await this.equipped(withCountOf(before, spec));
+    const after = await this.equipped(withDomainsOf(before, withCountOf(before, spec)));
     await this.skipCanary(after);
     if (after.beforeUpdate !== undefined) await this.versions.skipJob(name, specVersion(after));
     const tookBack = specVersion(before);
@@ -590,18 +615,22 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const rolledBack = this.versions.rolledBack(name, view.version);
     const stored = this.host.desired().services[name];
     const fallback = stored && this.versions.fallback(stored, view.version);
-    const { certificates } = this.world;
-    const certificate = stored && certificates?.view(stored);
     return {
       ...view,
       ...this.reports.viewOf(name),
-      spec: certificates?.shown(view.spec) ?? view.spec,
+      spec: this.world.certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
       ...(!kernel.recovering && this.unfinishedOf(stored, view)),
-      ...(certificate && { certificate }),
+      ...(stored && this.publishingOf(stored)),
       ...this.retirement.viewOf(name),
     };
+  }
+
+  private publishingOf(stored: ServiceSpec): Pick<ServiceView, "certificate" | "routes"> {
+    const certificate = this.world.certificates?.view(stored);
+    const routes = this.world.domains?.view(stored);
+    return { ...(certificate && { certificate }), ...(routes && { routes }) };
   }
 
   private unfinishedOf(

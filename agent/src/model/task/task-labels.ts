@@ -93,3 +93,11 @@ function portsIn(label = ""): number[] {
 function isPort(number: number): boolean {
   return Number.isInteger(number) && number >= 1 && number <= 65535;
 }
+
+/** The port of its node at which DNS and load balancers find a task. */
+export function mainPortOf(task: {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly ports: readonly { readonly hostPort: number }[];
+}): number | undefined {
+  return sharedPortsOf(task.labels)[0] ?? task.ports[0]?.hostPort;
+}

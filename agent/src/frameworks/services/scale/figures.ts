@@ -1,4 +1,5 @@
 /** Reads the answers of the sources of load. */
+import { serviceOfServer } from "../../../model/routes";
 import { csvRows } from "../versions/traffic";
 
 export interface LoadReport {
@@ -49,7 +50,8 @@ const shortMs = 1000;
 export function readOpen(csv: string): Map<string, OpenRequests[]> {
   const found = new Map<string, OpenRequests[]>();
   for (const cell of csvRows(csv)) {
-    const [service = ""] = cell("pxname").split(".");
+    const [ofBackend = ""] = cell("pxname").split(".");
+    const service = serviceOfServer(cell("svname")) ?? ofBackend;
     const [server, open, answerMs] = [cell("addr"), Number(cell("scur")), Number(cell("rtime"))];
     if (server === "" || !(open > 0)) continue;
     // Little's law. A stream counts in `rtime` only until its headers have come.
@@ -80,9 +82,11 @@ export function readTotals(csv: string): Map<string, number> {
   const totals = new Map<string, number>();
   for (const cell of csvRows(csv)) {
     // The backend of a service is named `SERVICE.MODE...`.
-    const [service = "", mode] = cell("pxname").split(".");
+    const [, ofBackend] = (cell("svname") === "BACKEND" && /^([^.]+)\./.exec(cell("pxname"))) || [];
+    // The backends of domains serve one service after the other, so their servers count.
+    const service = ofBackend ?? serviceOfServer(cell("svname"));
     const total = Number(cell("stot"));
-    if (cell("svname") === "BACKEND" && mode !== undefined && Number.isFinite(total))
+    if (service !== undefined && Number.isFinite(total))
       totals.set(service, (totals.get(service) ?? 0) + total);
   }
   return totals;

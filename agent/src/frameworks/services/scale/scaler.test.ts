@@ -124,16 +124,20 @@ describe("figures", () => {
     expect(() => readReport(text)).toThrow("must give a number");
   });
 
-  it("adds up the backends of a service, and nothing else", () => {
+  it("adds up the backends of a service, or its servers behind domains, and nothing else", () => {
     const rows = [
       "shop.http.roundrobin,BACKEND,5",
       "shop.http2.source,BACKEND,2",
       "shop.http.roundrobin,shop-1,5",
       "figures,BACKEND,9",
+      "route-1,BACKEND,90",
+      "route-1,blog:10.0.0.1:31000,3",
+      "route-1,blog:10.0.0.2:31000,1",
       "shop-admin.tcp.leastconn,BACKEND,1",
     ];
     expect([...readTotals(["# pxname,svname,stot", ...rows, ""].join("\n"))]).toEqual([
       ["shop", 7],
+      ["blog", 4],
       ["shop-admin", 1],
     ]);
   });

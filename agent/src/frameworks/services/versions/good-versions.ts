@@ -11,7 +11,7 @@ import type { Evidence } from "../views/explain";
 import { goodRecords, type Kept, type Rollback, rollbackRecords } from "./records";
 import type { SpecWriter } from "./spec-writer";
 import type { ServiceVerdict } from "./verdict";
-import { asWritten, sameSpec, specVersion } from "./version";
+import { asWritten, sameSpec, specVersion, withDomainsOf } from "./version";
 
 const readAgainMs = 1000;
 const writeAgainMs = 2000;
@@ -263,7 +263,7 @@ export class GoodVersions {
     this.promoted.delete(pastJob(name));
     const present = this.host.desired().services[name];
     if (!present || specVersion(present) !== from) return;
-    const good = { ...readStored(serviceFields, spec), version: to };
+    const good = withDomainsOf(present, { ...readStored(serviceFields, spec), version: to });
     await this.owner.specs.put(good).then(
       () => this.owner.tookBack({ bad: present, good, why }),
       (error: unknown) => this.failed(error),

@@ -56,6 +56,12 @@ export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceS
   return same ? next : { ...next, version };
 }
 
+/** An earlier definition for a rollback. Its own domains may belong to another service by now. */
+export function withDomainsOf({ domains }: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
+  if (canonicalJson(domains ?? []) === canonicalJson(earlier.domains ?? [])) return earlier;
+  return { ...earlier, domains, version: specVersion(earlier) };
+}
+
 export function sameContainers(a: ServiceSpec, b: ServiceSpec): boolean {
   return canonicalJson(containersOf(a)) === canonicalJson(containersOf(b));
 }

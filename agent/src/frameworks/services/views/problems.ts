@@ -48,6 +48,7 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
     ...(service.reports ?? []).map((one) => ({ ...one, cause: reportedCause(one.cause) })),
   );
   if (certificate) found.push(...certificateProblems(spec.name, certificate));
+  found.push(...routeProblems(service));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
 }
 
@@ -66,6 +67,11 @@ function retiredProblems({ retired, spec }: ServiceView): Problem[] {
   if (!retired?.isLasting) return [];
   const message = `a deploy has removed it, but it runs on for ${retired.users.join(", ")}: deploy them without it, declare it again, or remove it with DELETE /v1/services/${spec.name}`;
   return [{ cause: "retired", severity: "warning", message }];
+}
+
+function routeProblems({ routes }: ServiceView): Problem[] {
+  const message = routes?.problem;
+  return message === undefined ? [] : [{ cause: "domains", severity: "error", message }];
 }
 
 function scaleProblems({ scale }: ServiceView): Problem[] {

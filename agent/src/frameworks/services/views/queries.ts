@@ -2,7 +2,7 @@ import type { DryRunView, ServiceView, Supply, WhyView } from "../../../contract
 import { balancerStatus } from "../../../model/rollout";
 import type { ServiceSpec } from "../../../model/service";
 import type { Instant } from "../../../ports/framework";
-import { isReady } from "../../kit/known-task";
+import { isDying, isLostSight, isReady } from "../../kit/known-task";
 import { canaryOf } from "../reconcile/canary";
 import { standingOf } from "../reconcile/modes/index";
 import { type Instance, isAtWork } from "../state/instance";
@@ -51,6 +51,17 @@ export class ServiceQueries {
   /** The oldest first. */
   ready(name: string): Instance[] {
     return this.atWork(name).filter(isReady);
+  }
+
+  /**
+   * The instances that shall get requests. One whose agent is lost may well answer, so such instances
+   * serve if no other is left.
+   */
+  serving(name: string): Instance[] {
+    const ready = this.ready(name).filter((one) => !isDying(one));
+    if (ready.length > 0 || !this.state.knows(name)) return ready;
+    const all = [...this.state.counts(name).instances.values()];
+    return all.filter((one) => isLostSight(one) && one.wasReady && !isDying(one));
   }
 
   /** Nodes with a ready instance of the service. */

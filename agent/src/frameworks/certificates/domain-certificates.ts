@@ -1,0 +1,90 @@
+import type { CertificateView } from "../../contract/index";
+import type { ServiceSpec } from "../../model/service";
+import type { Authority } from "../../ports/authority";
+import { isBrought } from "./brought";
+import type { Certificate } from "./certificate";
+import { secretOf } from "./own-secrets";
+import { type Asked, certificateKey, directoryOf } from "./wishes";
+
+interface Stock {
+  /** Whether the stored certificates have been read. */
+  isRead(): boolean;
+  /** By `certificateKey`. */
+  find(key: string): Certificate | undefined;
+  /** Any certificate that is good for the domain. */
+  nearest(domain: string): Certificate | undefined;
+}
+
+/**
+ * The certificates of services' `domains`. Each domain has its own, so one that fails holds up no
+ * other, and one that returns finds it again.
+ */
+export class DomainCertificates {
+  private balancers: readonly ServiceSpec[] = [];
+  private domains: readonly string[] = [];
+
+  constructor(
+    private readonly authority: Pick<Authority, "namesOf">,
+    private readonly stock: Stock,
+  ) {}
+
+  take(services: readonly ServiceSpec[]): void {
+    this.balancers = services.filter(({ servesDomains }) => servesDomains?.https);
+    this.domains = [...new Set(services.flatMap(({ domains = [] }) => domains))];
+  }
+
+  asked(): Asked[] {
+    return this.domains.flatMap((domain) => this.askedFor(domain));
+  }
+
+  knows({ servesDomains }: ServiceSpec): boolean {
+    return !servesDomains?.https || this.stock.isRead();
+  }
+
+  /** A domain that was among a load balancer's own has that certificate until it gets another. */
+  servedBy(balancer: ServiceSpec, domain: string): ReturnType<typeof secretOf> | undefined {
+    const [asked] = this.askedFor(domain, [balancer]);
+    const issued = asked && (this.find(asked)?.issued ?? this.stock.nearest(domain)?.issued);
+    return issued && secretOf(issued);
+  }
+
+  /** Sums up the certificates of these domains. undefined: the cluster gets none for them. */
+  viewOf(domains: readonly string[]): CertificateView | undefined {
+    const asked = domains.flatMap((domain) => this.askedFor(domain));
+    if (asked.length === 0) return undefined;
+    const views = asked.map((one) => ({ ...one.terms, ...this.find(one)?.view() }));
+    const firstEndMs = Math.min(...views.map(({ notAfterMs = 0 }) => notAfterMs));
+    const failing = views.filter(({ problem }) => problem !== undefined);
+    // The problem is about the certificate that ends first, or that is missing.
+    const [worst] = failing.sort((a, b) => (a.notAfterMs ?? 0) - (b.notAfterMs ?? 0));
+    const more = failing.length > 1 ? "; 'covey domains' lists further domains that fail" : "";
+    return {
+      domains: [...new Set([...failing, ...views].flatMap((one) => one.domains))],
+      notAfterMs: worst ? worst.notAfterMs : firstEndMs || undefined,
+      delivered: firstEndMs > 0 || worst !== undefined,
+      problem: worst && `${worst.problem}${more}`,
+      nextMs: worst?.nextMs,
+      ...(worst?.expired && { expired: true }),
+    };
+  }
+
+  /** Only the failing ones if there are any, because authorities limit how often they renew. */
+  toRenew({ domains = [] }: ServiceSpec): Certificate[] {
+    const asked = domains.flatMap((domain) => this.askedFor(domain));
+    const all = asked.flatMap((one) => this.find(one) ?? []);
+    const failing = all.filter((one) => one.view().problem !== undefined);
+    return failing.length > 0 ? failing : all;
+  }
+
+  private askedFor(domain: string, balancers = this.balancers): Asked[] {
+    return balancers.flatMap((balancer) => {
+      const { name: service, servesDomains } = balancer;
+      if (!servesDomains?.https || isBrought(balancer, domain, this.authority)) return [];
+      return { service, terms: { ...servesDomains, domains: [domain] } };
+    });
+  }
+
+  private find({ terms }: Asked): Certificate | undefined {
+    return this.stock.find(certificateKey(directoryOf(terms), terms.domains));
+  }
+}

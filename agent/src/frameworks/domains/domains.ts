@@ -1,0 +1,225 @@
+/** The master's part of services' domains: it tells the nodes of load balancers what to serve. */
+import { claimsOf, type DomainView, type RoutesView } from "../../contract/domain";
+import type { CertificateView, RaisedProblem } from "../../contract/index";
+import type { OwnersView } from "../../contract/owner";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
+import { fingerprint } from "../../model/fingerprint";
+import { everyRole } from "../../model/principal";
+import type { RouteAnswer, RouteQuestion, RouteTable } from "../../model/routes";
+import { routeWaitMs } from "../../model/routes";
+import type { ServiceSpec } from "../../model/service";
+import type { SchedulerCall } from "../../model/sharing/scheduler";
+import type { TaskSpec } from "../../model/task/task";
+import { workloadOf } from "../../model/task/task-labels";
+import { withinMs } from "../../ports/clock";
+import { ControlError } from "../../ports/control";
+import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import { Claims } from "./claims";
+import { holdersOf, routesOf } from "./tables";
+
+/** Changes that come within this time reach the nodes together. */
+const gatherMs = 20;
+/** Nothing tells a framework that a new master has heard of all tasks. */
+const partialAgainMs = 250;
+
+interface DomainsCommands {
+  /** Resolves when there is a table that the node lacks, or after a while. Throws ControlError. */
+  routes(node: string, question: RouteQuestion): Promise<RouteAnswer>;
+  domains(): DomainView[];
+  problems(): RaisedProblem[];
+}
+
+export const domainsFramework: BuiltInFramework<DomainsCommands> = {
+  name: "domains",
+  rules: {
+    routes: { right: "operate", role: everyRole, doing: () => "read the keys of domains" },
+    domains: { right: "read", role: "services", doing: () => "see domains" },
+    problems: { right: "read", role: "services", doing: () => "see domains", unseen: () => [] },
+  },
+  routes: [serve(api.domains, (commands) => commands.domains())],
+  problems: (commands) => commands.problems(),
+};
+
+/** The frameworks that this one asks. */
+interface Others {
+  readonly services: {
+    /** `ADDRESS:PORT` of the instances that shall get requests. */
+    serversOf(service: string): readonly string[];
+    readyOn(service: string): readonly string[];
+  };
+  readonly certificates: {
+    /** false: the stored certificates have not been read yet. */
+    knows(balancer: ServiceSpec): boolean;
+    servedBy(balancer: ServiceSpec, domain: string): { value: string; digest: string } | undefined;
+    viewOf(domains: readonly string[]): CertificateView | undefined;
+  };
+  readonly owners: () => Promise<OwnersView>;
+}
+
+interface Offer {
+  readonly table: RouteTable;
+  readonly digest: string;
+  readonly pems: ReadonlyMap<string, string>;
+}
+
+interface Known {
+  /** By load balancer. */
+  readonly offers: ReadonlyMap<string, Offer>;
+  readonly holders: ReadonlyMap<string, readonly string[]>;
+}
+
+export class DomainsFramework implements Framework<DomainsCommands> {
+  readonly commands: DomainsCommands = {
+    routes: (...asked) => this.answer(...asked),
+    domains: () => this.list(),
+    problems: () => this.problems(),
+  };
+  readonly claims: Claims;
+  /** undefined: something has changed since it was worked out. */
+  private known: Known | undefined;
+  /** The last question about each load balancer, by `BALANCER NODE`. */
+  private readonly reports = new Map<string, Omit<RouteQuestion, "certificates">>();
+  private readonly waiting = new Set<() => void>();
+  private willWake = false;
+
+  constructor(
+    private readonly host: FrameworkHost,
+    private readonly others: Others,
+  ) {
+    this.claims = new Claims(host, others.owners);
+  }
+
+  desired(): SchedulerCall[] {
+    this.changed();
+    return [];
+  }
+
+  task({ labels }: TaskSpec): void {
+    if (this.host.desired().services[workloadOf(labels)]?.domains) this.changed();
+  }
+
+  /** Something has changed that a table may show. */
+  changed(afterMs = gatherMs): void {
+    this.known = undefined;
+    if (this.willWake || this.waiting.size === 0) return;
+    this.willWake = true;
+    this.host.after(afterMs, () => {
+      // The services hear of a task only after this framework.
+      [this.known, this.willWake] = [undefined, false];
+      for (const wake of [...this.waiting]) wake();
+    });
+  }
+
+  /** undefined: the service has no domains. */
+  view({ name, domains = [] }: ServiceSpec): RoutesView | undefined {
+    if (domains.length === 0) return undefined;
+    const problem = domains.map((domain) => this.problemOf(name, domain)).find(Boolean);
+    const isServed = [...this.now().offers].every(([balancer, { digest }]) => {
+      const reports = this.reportsOf(balancer);
+      return (
+        reports.length > 0 && reports.every(({ said }) => said?.isServed && said.has === digest)
+      );
+    });
+    return { isServed: isServed && problem === undefined, ...(problem && { problem }) };
+  }
+
+  private async answer(node: string, question: RouteQuestion): Promise<RouteAnswer> {
+    const { certificates, ...report } = question;
+    const { balancer, has } = report;
+    // The answer has private keys.
+    if (!this.host.master?.tasksOn(node).some(({ labels }) => workloadOf(labels) === balancer))
+      throw new ControlError("conflict", `it knows no instance of '${balancer}' on '${node}'`);
+    this.reports.set(`${balancer} ${node}`, report);
+    await this.newsFor(question);
+    const offer = this.now().offers.get(balancer);
+    if (!offer) throw new ControlError("not-found", `'${balancer}' serves no domains`);
+    const { table, digest } = offer;
+    if (digest === has) return { digest, pems: {} };
+    const had = new Set(certificates);
+    const pems = Object.fromEntries([...offer.pems].filter(([id]) => !had.has(id)));
+    return { digest, table, pems };
+  }
+
+  private async newsFor({ balancer, has, isServed }: RouteQuestion): Promise<void> {
+    let look = (): void => undefined;
+    const news = new Promise<void>((resolve) => {
+      look = () => {
+        const offer = this.now().offers.get(balancer);
+        if (!offer || offer.digest !== has) resolve();
+        if (offer?.table.isPartial) this.changed(partialAgainMs);
+      };
+    });
+    this.waiting.add(look);
+    look();
+    await withinMs(this.host.clock, routeWaitMs({ isServed }), news);
+    this.waiting.delete(look);
+  }
+
+  private now(): Known {
+    if (this.known) return this.known;
+    const all = Object.values(this.host.desired().services);
+    const routed = all.filter(({ domains }) => domains);
+    const routes = routesOf(routed, (name) => this.others.services.serversOf(name));
+    const balancers = all.filter(({ servesDomains }) => servesDomains);
+    const offers = new Map(balancers.map((one) => [one.name, this.offerFor(one, routes)]));
+    return (this.known = { offers, holders: holdersOf(routed) });
+  }
+
+  private offerFor(balancer: ServiceSpec, routes: RouteTable["routes"]): Offer {
+    const { host, others } = this;
+    const issued = routes
+      .flatMap(({ domains }) => domains)
+      .flatMap((domain) => {
+        const { value, digest } = others.certificates.servedBy(balancer, domain) ?? {};
+        return value ? { domain, pem: value, id: fingerprint([domain, digest]) } : [];
+      });
+    const isKnown = !host.recovering() && !host.unread() && others.certificates.knows(balancer);
+    const certificates = Object.fromEntries(issued.map(({ domain, id }) => [domain, id]));
+    const table = { routes, certificates, isPartial: !isKnown };
+    const pems = new Map(issued.map(({ id, pem }) => [id, pem]));
+    return { table, pems, digest: fingerprint(table) };
+  }
+
+  private reportsOf(balancer: string) {
+    const nodes = this.others.services.readyOn(balancer);
+    return nodes.map((node) => ({ node, said: this.reports.get(`${balancer} ${node}`) }));
+  }
+
+  private problemOf(service: string, domain: string): string | undefined {
+    const { offers, holders } = this.now();
+    if (offers.size === 0)
+      return "no load balancer serves its domains: deploy one with 'servesDomains: true'";
+    const all = holders.get(domain) ?? [];
+    const other = all.includes(service) ? all.find((one) => one !== service) : undefined;
+    return (
+      other && `service '${other}' has its domain ${domain} too: deploy one of the two without it`
+    );
+  }
+
+  private list(): DomainView[] {
+    const reason = this.host.unread();
+    if (reason) throw reason;
+    const declared = Object.values(this.host.desired().services).filter((one) => !one.retired);
+    const views = declared.flatMap(claimsOf).map((claim) => {
+      if (claim.leadsTo) return claim;
+      const { notAfterMs, problem } = this.others.certificates.viewOf([claim.domain]) ?? {};
+      return {
+        ...claim,
+        notAfterMs,
+        problem: this.problemOf(claim.service, claim.domain) ?? problem,
+      };
+    });
+    return views.sort((a, b) => (a.domain < b.domain ? -1 : 1));
+  }
+
+  /** Those of load balancers. Each service reports its own. */
+  private problems(): RaisedProblem[] {
+    return [...this.now().offers.keys()].flatMap((name) => {
+      const { node, said } = this.reportsOf(name).find((one) => one.said?.problem) ?? {};
+      if (!said) return [];
+      const message = `its instance on node '${node}' does not serve all domains: ${said.problem}`;
+      return { kind: "service", name, cause: "routes", severity: "error", message } as const;
+    });
+  }
+}
