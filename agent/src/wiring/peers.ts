@@ -2,6 +2,7 @@ import type { DialerOptions } from "../api/grpc/dialer";
 import { PeerClient } from "../api/grpc/peer-client";
 import type { CallTypes, PeerService } from "../api/grpc/peer-service";
 import type { Member } from "../model/mesh/member";
+import type { MasterControl } from "../ports/control";
 import type { CoveyNode } from "../runtime/node";
 
 /** The other agents, as this node's mesh knows them. */
@@ -36,6 +37,20 @@ export class Peers {
       .control()
       .agent.status()
       .voters.map(({ name }) => name);
+  }
+
+  /** The master's node. Throws if none is known. */
+  master(): string {
+    const master = this.node().control().agent.master();
+    if (!master) throw new Error("no master is known");
+    return master.view.name;
+  }
+
+  /** For handlers of calls that only the master answers. Throws on other nodes. */
+  asMaster(): MasterControl {
+    const { master } = this.node().control();
+    if (!master) throw new Error("it is not the master");
+    return master;
   }
 
   /** Where a node's agent takes the calls of other agents. */

@@ -1,6 +1,6 @@
 import { metaOfAddress, metaOfPorts } from "../../model/link-ports";
 import { isTerminal, type TaskSpec } from "../../model/task/task";
-import { sharedPortsOf, tagsOf } from "../../model/task/task-labels";
+import { mainPortOf, sharedPortsOf, tagsOf } from "../../model/task/task-labels";
 import type { CatalogEntry } from "../../ports/catalog";
 import type { Task } from "./task";
 
@@ -125,8 +125,8 @@ function isServing({ spec, healthy }: Task): boolean {
 }
 
 /** Links find a task on the cluster network by its entry, so it has one even without a port. */
-function foundAt({ labels, ports, network }: TaskSpec): number | undefined {
-  return sharedPortsOf(labels)[0] ?? ports[0]?.hostPort ?? (network === "cluster" ? 0 : undefined);
+function foundAt(spec: TaskSpec): number | undefined {
+  return mainPortOf(spec) ?? (spec.network === "cluster" ? 0 : undefined);
 }
 
 /**

@@ -13,7 +13,6 @@ import { encryptionTable, wireguard } from "../../model/node/wireguard";
 import { Encryption, type EncryptionOptions } from "../../node/encryption/encryption";
 import { readStored } from "../../node/encryption/stored";
 import type { ClusterNetwork } from "../../node/network/network";
-import type { MasterControl } from "../../ports/control";
 import type { NodePart, PartContext } from "../part";
 
 export interface EncryptionPart extends NodePart {
@@ -35,7 +34,7 @@ export function encryptionPart(context: PartContext, network: ClusterNetwork): E
       Subnet: async (claim, from) => {
         const { own, peers } = tunnel();
         const announced = subnetsIn({ ...peers, [context.config.node]: own });
-        const commands = masterOf(context).commandsOf(networkFramework);
+        const commands = context.peers.asMaster().commandsOf(networkFramework);
         return { subnet: await commands.claim(from, claim, announced) };
       },
     }),
@@ -67,11 +66,7 @@ function coreOf(context: PartContext, network: ClusterNetwork): Encryption | und
       machine: wireguardMachine(owner, config.address),
       members: () => peers.members(),
       exchange: (name, own) => client.call(name, "Exchange", own),
-      roster: async () => {
-        const master = node().control().agent.master();
-        if (!master) throw new Error("no master is known");
-        return client.call(master.view.name, "Roster", {});
-      },
+      roster: async () => client.call(peers.master(), "Roster", {}),
       subnet: () => network.subnet,
       stepped: () => void network.update(),
       lacks: (reason) => node().lacks("encryption", reason),
@@ -107,14 +102,9 @@ function subnetsIn(nodes: Tunnel["peers"]): Record<string, string> {
   );
 }
 
-function masterOf({ node }: PartContext): MasterControl {
-  const { master } = node().control();
-  if (!master) throw new Error("it is not the master");
-  return master;
-}
-
 function rosterOf(context: PartContext): Roster {
-  const nodes = masterOf(context)
+  const nodes = context.peers
+    .asMaster()
     .nodes()
     .filter(({ gone, status }) => !gone && status !== "left");
   return Object.fromEntries(nodes.map(({ name, address }) => [name, address]));

@@ -17,6 +17,7 @@ import { networkPart } from "./network";
 import { type NodePart, type PartContext, combine } from "../part";
 import { principalsPart } from "./principals";
 import { renewalPart } from "./renewal";
+import { routesPart } from "./routes";
 import { NodeSelfTest } from "./self-test";
 import { taskAccessPart } from "./task-access";
 import { volumesPart } from "./volumes";
@@ -65,6 +66,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       firewall,
       network,
       links,
+      routesPart(context),
       // Consul can join only after the firewall has asked the voters to let this node in.
       consul,
       principalsPart(context),

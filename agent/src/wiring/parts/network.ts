@@ -29,11 +29,7 @@ export function networkPart(context: PartContext, dependants: Dependants): Netwo
       machine: new SubnetMachine(docker, run),
       tasks: () => node().tasks(),
       failTask: (id, message) => node().failTask(id, message),
-      claim: async (claim) => {
-        const master = node().control().agent.master();
-        if (!master) throw new Error("no master is known");
-        return (await client.call(master.view.name, "Subnet", claim)).subnet;
-      },
+      claim: async (claim) => (await client.call(peers.master(), "Subnet", claim)).subnet,
     },
     { node: config.node, wanted: config.network },
   );

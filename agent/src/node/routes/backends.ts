@@ -1,0 +1,22 @@
+/** Lends HAProxy's spare backends to services. */
+import { domainsMost, type Route, routeNames } from "../../model/routes";
+import type { Held } from "./held";
+
+/** A few more than domains, because a removed service keeps its backend until its requests end. */
+export const allBackends = Array.from({ length: domainsMost + 12 }, (_, at) => `route-${at + 1}`);
+
+/**
+ * The backend of each route. A service keeps the one that has its servers. It gets only a backend to
+ * which nothing leads, so that no request reaches another app. undefined: none is free.
+ */
+export function backendsFor(
+  routes: readonly Route[],
+  held: Held,
+): ReadonlyMap<string, string | undefined> {
+  const kept = new Map(held.servers.map(({ service, backend }) => [service, backend]));
+  const used = new Set([...kept.values(), ...held.hosts.values()]);
+  const free = allBackends.filter((backend) => !used.has(backend));
+  const backendOf = ({ service, servers }: Route): string | undefined =>
+    kept.get(service) ?? (servers.length > 0 ? free.shift() : routeNames.noInstance);
+  return new Map(routes.map((route) => [route.service, backendOf(route)]));
+}

@@ -1,0 +1,14 @@
+/** HAProxy in one instance of a load balancer on this node. Calls go one at a time. */
+export interface BalancerLine {
+  /**
+   * Sends commands of HAProxy's runtime API in their order, and resolves to the answers. undefined:
+   * HAProxy does not listen, because it has not started or is stopping. Rejects if the container
+   * cannot be reached.
+   */
+  ask(commands: readonly string[]): Promise<string[] | undefined>;
+  /** Leaves the files, by name, with which HAProxy starts. Later ones replace them until it does. */
+  seed(files: Readonly<Record<string, string>>): Promise<void>;
+  close(): void;
+}
+
+export type OpenBalancerLine = (taskId: string) => BalancerLine;
