@@ -19,6 +19,7 @@ import { registerForward } from "./forward/forward";
 import { registerFrameworks } from "./frameworks";
 import { registerHelp } from "./help";
 import { addLogsOptions, logsQuestion } from "./logs";
+import { domainsQuestion } from "./domains";
 import { imagesQuestion } from "./images";
 import { registerInit } from "./init/init";
 import { registerJobs } from "./jobs/jobs";
@@ -168,6 +169,10 @@ function addServices(add: (name: string, text: string) => Command, inquire: Inqu
   inquire(
     add("images", "list the images that deploys have built, with their sizes, copies and users"),
     () => imagesQuestion,
+  );
+  inquire(
+    add("domains", "list the domains of services, with their certificates"),
+    () => domainsQuestion,
   );
 }
 

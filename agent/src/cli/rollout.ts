@@ -88,14 +88,15 @@ function showHistory(versions: readonly ServiceVersionView[]): string {
   );
 }
 
-/** For `covey why`: the last rollback, and the certificate. Empty if there is neither. */
-export function showRollout({ rolledBack: back, certificate }: ServiceView): string {
+/** For `covey why`: the last rollback, the domains and the certificate. Empty if there is none. */
+export function showRollout({ rolledBack: back, routes, certificate }: ServiceView): string {
   const said = [
     ...(back
       ? [
           `version ${back.from} was rolled back ${formatRelative(back.atMs, Date.now())}: ${cell(back.why)}`,
         ]
       : []),
+    ...(routes?.problem === undefined ? [] : [cell(routes.problem)]),
     ...(certificate ? [certificateSentence(certificate)] : []),
   ];
   return said.length === 0 ? "" : `\n${said.map((one) => `${one}\n`).join("")}`;

@@ -125,11 +125,11 @@ function canaryWord({ ready, wanted, state }: CanaryView): string {
   return `${ready}/${wanted} ${state === "waits" ? "waits for 'covey promote'" : state}`;
 }
 
-function problemsOf({ problem, certificate, retired }: ServiceView): string[] {
+function problemsOf({ problem, certificate, routes, retired }: ServiceView): string[] {
   const ofCertificate = certificate?.problem && `certificate: ${certificate.problem}`;
   const ofRetired =
     retired && `retired by a deploy, still used by ${retired.users.join(", ") || "nothing"}`;
-  return [problem, ofCertificate, ofRetired].filter(
+  return [problem, routes?.problem, ofCertificate, ofRetired].filter(
     (one) => one !== undefined && one !== "",
   ) as string[];
 }

@@ -26,6 +26,7 @@ export function serviceStanding(service: ServiceView): Standing {
   if (canary) return { tone: canary.state === "waits" ? "warn" : "busy", label: "Canary" };
   if (rolledBack) return { tone: "warn", label: "Rolled back" };
   if (phase === "deploying") return { tone: "busy", label: "Deploying" };
+  if (service.routes?.problem !== undefined) return { tone: "warn", label: "Domains" };
   if (certificate?.problem !== undefined) return { tone: "warn", label: "Certificate" };
   return countStanding(service);
 }
@@ -50,8 +51,7 @@ export function serviceSummary(service: ServiceView): string {
     return healthy > updated
       ? `${updated} of ${wanted} new instances are ready; old ones serve until the others pass their checks`
       : `${updated} of ${wanted} instances are ready; the deploy waits for the others to start`;
-  if (certificate?.problem !== undefined) return certificate.problem;
-  return countSummary(service, wanted);
+  return service.routes?.problem ?? certificate?.problem ?? countSummary(service, wanted);
 }
 
 function countSummary({ scale, updated }: ServiceView, wanted: number): string {
