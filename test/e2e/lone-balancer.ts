@@ -1,10 +1,12 @@
 /** A load balancer without a cluster: its container, and a name server in place of Consul. */
+import { spawn } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { secretsDirectory } from "@covey/agent/contract";
+import { certificateSecrets, secretsDirectory } from "@covey/agent/contract";
+import type { ExecSession, TaskExec } from "../../agent/src/ports/task-exec";
 import { usersSecret } from "../../provider/src/resources/load-balancer/balancing";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
 import { usersConfig } from "../../provider/src/resources/load-balancer/guards";
@@ -38,18 +40,36 @@ export class LoneBalancer {
 
   constructor(private readonly setting: Setting) {}
 
-  /** Resolves when it listens. */
-  async start(): Promise<void> {
+  /** Runs commands in its container, as its node's agent would. */
+  readonly exec: TaskExec = {
+    has: () => Promise.resolve(true),
+    start: (_, { command }, signal) => {
+      const words = ["exec", "--interactive", this.#container ?? "", ...command];
+      const child = spawn("docker", words, { signal, stdio: ["pipe", "pipe", "inherit"] });
+      child.on("error", () => undefined);
+      const output = child.stdout.map((data: Buffer) => ({ stream: "stdout", data }));
+      const write = (data: Uint8Array) => Promise.resolve(void child.stdin.write(data));
+      return Promise.resolve({ output, write } as unknown as ExecSession);
+    },
+  };
+
+  /**
+   * Resolves when it listens.
+   * @param running is called as soon as its container runs
+   */
+  async start(running?: () => Promise<void>): Promise<void> {
     const { address, balancing } = this.setting;
     this.#names.on("message", (question, from) =>
       this.#names.send(answerTo(question, this.setting), from.port, from.address),
     );
     await once(this.#names.bind(53, address), "listening");
     writeFileSync(join(this.#secrets, usersSecret), usersConfig(balancing));
+    writeFileSync(join(this.#secrets, certificateSecrets.thumbprint), "thumbprint");
     for (const [index, own] of (balancing.https?.certificates ?? []).entries())
       writeFileSync(join(this.#secrets, ownCertificateSecret(index)), own.certificate + own.key);
     const id = (await run("docker", this.#runArguments())).trim();
     this.#container = id;
+    await running?.();
     await waitFor({ what: "the load balancer", deadlineMs: 60_000 }, () =>
       ask({ host: address, port: statusPort, path: "/healthz" }),
     ).catch(async (cause: unknown) => {
@@ -78,7 +98,7 @@ export class LoneBalancer {
       ...["run", "--detach", "--network", "host", "--dns", address, "--user", "0"],
       ...["--memory", "128m", "--volume", `${this.#secrets}:${secretsDirectory}:ro`],
       ...Object.entries(environment).flatMap(([key, value]) => ["--env", `${key}=${value}`]),
-      ...["--entrypoint", "sh", image, "-c", haproxyProgram],
+      ...["--entrypoint", "sh", image, "-c", haproxyProgram(balancing)],
     ];
   }
 }

@@ -1,11 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import { serviceInputFields } from "@covey/agent/contract";
+import { routeNames, serviceInputFields } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
 import { emptyService, serviceInput, serviceModel } from "../service/service-input";
+import { routeSettings } from "./backends";
 import { lingersForMs, statusPath, statusPort, usersSecret, variables } from "./balancing";
+import type { Balancing } from "./balancing";
 import { configParts } from "./config-parts";
+import { domainListeners } from "./domains";
 import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
 import { haproxyProgram } from "./haproxy-program";
@@ -63,9 +66,11 @@ export function asService(
         ? {}
         : { [variables.password]: stats.password }),
       [variables.statusToken]: statusToken,
+      ...routeVariables(model),
     },
     secrets: secretsOf(model),
     certificate: certificateOf(model),
+    serves_domains: servingOf(model),
     health: {
       http: statusPath,
       headers: null,
@@ -85,7 +90,7 @@ export function asService(
     kill_grace_ms: lingersForMs + model.drain_ms,
     container: {
       ...noContainerOptions,
-      entrypoint: ["sh", "-c", haproxyProgram],
+      entrypoint: ["sh", "-c", haproxyProgram(model)],
       // Needed for ports below 1024 and for the hand-over directory; HAProxy then drops its other
       // rights.
       user: "0",
@@ -160,6 +165,18 @@ function certificateOf({ https }: LoadBalancerModel): ServiceModel["certificate"
   if (!https?.domains) return null;
   const { domains, email, directory, directory_ca } = https;
   return { domains, email, directory, directory_ca };
+}
+
+function servingOf({ serves_domains, https }: LoadBalancerModel): ServiceModel["serves_domains"] {
+  if (!serves_domains) return null;
+  const { email = null, directory = null, directory_ca = null } = https ?? {};
+  return { https: https !== null, email, directory, directory_ca };
+}
+
+/** The agent knows a load balancer that serves domains by this variable. */
+export function routeVariables(balancing: Balancing): Record<string, string> {
+  const [listener] = domainListeners(balancing);
+  return listener ? { [routeNames.variable]: routeSettings(listener, balancing).options } : {};
 }
 
 const noContainerOptions = modelOf(serviceInputFields.container.fields, {}, null);

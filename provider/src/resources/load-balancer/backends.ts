@@ -1,3 +1,4 @@
+import { routeNames } from "@covey/agent/contract";
 import type { Balancing, Listener, Rule } from "./balancing";
 import { sinceVersion3 } from "./config-words";
 import { backendStreamLines } from "./streams";
@@ -39,17 +40,44 @@ export function backendSections(balancing: Balancing): string[][] {
 }
 
 function sectionOf(name: string, backend: Backend, balancing: Balancing): string[] {
-  const { service, mode, http2, balance, send_proxy: version } = backend;
-  const proxy = version ? ` send-proxy${version === "v1" ? "" : "-v2"} check-send-proxy` : "";
-  const options = `${balancing.check ? " check" : ""}${proxy}${http2 ? " proto h2" : ""}`;
+  const { service } = backend;
   return [
     `backend ${name}`,
+    ...settingLines(backend, balancing),
+    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${serverOptions(backend, balancing)}`,
+  ];
+}
+
+function settingLines(backend: Backend, balancing: Balancing): string[] {
+  const { mode, balance } = backend;
+  return [
     `  mode ${mode}`,
     `  balance ${balance}`,
     ...(balance === "source" ? hashLines : []),
     ...(mode === "http" ? httpLines(backend, balancing) : []),
-    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${options}`,
   ];
+}
+
+function serverOptions({ http2, send_proxy: version }: Backend, { check }: Balancing): string {
+  const proxy = version ? ` send-proxy${version === "v1" ? "" : "-v2"} check-send-proxy` : "";
+  return `${check ? " check" : ""}${proxy}${http2 ? " proto h2" : ""}`;
+}
+
+/** A server that fails a request is checked again at once. */
+export const checkOptions =
+  "inter 1s fastinter 200ms fall 2 rise 1 observe layer4 error-limit 3 on-error fastinter";
+
+/**
+ * The settings of the backends and servers that the agent fills with the routes of domains. A server
+ * that is added at run time takes nothing from `default-server`.
+ */
+export function routeSettings(listener: Listener, balancing: Balancing) {
+  const backend = backendOf(listener, { service: routeNames.defaults });
+  const hashKey = backend.balance === "source" ? " hash-key addr-port" : "";
+  return {
+    lines: settingLines(backend, balancing),
+    options: `${checkOptions}${serverOptions(backend, balancing)}${hashKey}`,
+  };
 }
 
 /**

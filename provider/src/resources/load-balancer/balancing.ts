@@ -20,6 +20,7 @@ export interface Balancing {
   readonly max_header_bytes?: number | null;
   readonly stats: Stats | null;
   readonly https?: Https | null;
+  readonly serves_domains?: boolean | null;
 }
 
 export interface Https {
@@ -55,6 +56,7 @@ export interface Listener extends Guards {
   readonly gzip?: boolean | null;
   readonly strip_authorization?: boolean | null;
   readonly accept_proxy?: readonly string[] | null;
+  readonly trust_proxy?: { readonly from: readonly string[]; readonly header: string } | null;
   /** `v1` or `v2`. */
   readonly send_proxy?: string | null;
 }

@@ -1,5 +1,6 @@
 import type { Path } from "../../plugin";
 import type { Balancing, Https, Listener, Rule } from "./balancing";
+import { domainListeners } from "./domains";
 import { readOwnCertificate } from "./own-certificates";
 
 export interface Contradiction {
@@ -8,7 +9,7 @@ export interface Contradiction {
   readonly detail: string;
 }
 
-interface Judged extends Pick<Balancing, "listeners" | "stats" | "https"> {
+interface Judged extends Pick<Balancing, "listeners" | "stats" | "https" | "serves_domains"> {
   readonly constraints: readonly { readonly attribute: string; readonly operator: string }[] | null;
 }
 
@@ -16,24 +17,29 @@ interface Judged extends Pick<Balancing, "listeners" | "stats" | "https"> {
  * Contradictions between attributes, which their own validators cannot see. Each one names the way
  * out.
  */
-export function contradictions({
-  listeners,
-  stats,
-  constraints,
-  https,
-}: Judged): readonly Contradiction[] {
+export function contradictions(judged: Judged): readonly Contradiction[] {
+  const { listeners, stats, constraints, https, serves_domains: servesDomains } = judged;
+  const serving = domainListeners(judged);
   return [
     ...portsTwice({ listeners, stats }),
     ...listeners.flatMap((listener, index) => [
       ...ofTcp(listener, ["listeners", index]),
+      ...(serving.includes(listener) ? [] : withoutService(listener, ["listeners", index])),
       ...ofRules(listener, ["listeners", index]),
     ]),
     ...(https
-      ? [...ofHttpsPorts(https, { listeners, stats }), ...ofCertificates(https)]
+      ? [...ofHttpsPorts(https, { listeners, stats }), ...ofCertificates(https, servesDomains)]
       : withoutHttps(listeners)),
+    ...(servesDomains && serving.length === 0 ? [withoutDomainListener(https)] : []),
     ...ofStats(stats),
     ...ofConstraints(constraints),
   ];
+}
+
+function withoutDomainListener(https: Judged["https"]): Contradiction {
+  const where = https ? ` on port ${https.port}` : "";
+  const detail = `serves_domains is true, but no listener can serve them: add one with the mode "http"${where}.`;
+  return { path: ["serves_domains"], summary: "Domains without a listener", detail };
 }
 
 function ofConstraints(constraints: Judged["constraints"]): Contradiction[] {
@@ -82,7 +88,7 @@ function ofTcp(listener: Listener, path: Path): Contradiction[] {
       summary: "Cookie on a TCP listener",
       detail: `mode is "tcp", which has no cookies, but sticky is true: set mode to "http", or set balance to "source", which keeps each client's address at one instance.`,
     });
-  for (const name of ["gzip", "users", "strip_authorization", "rate_limit"] as const)
+  for (const name of ["gzip", "users", "strip_authorization", "rate_limit", "trust_proxy"] as const)
     if (listener[name])
       found.push({
         path: [...path, name],
@@ -98,17 +104,15 @@ function ofTcp(listener: Listener, path: Path): Contradiction[] {
   return found;
 }
 
-function ofRules({ mode, service, rules }: Listener, path: Path): Contradiction[] {
+function withoutService({ mode, service, rules }: Listener, path: Path): Contradiction[] {
+  if (mode !== "http" || service !== null || rules?.length) return [];
+  const detail =
+    "The listener has no service and no rules, so it would answer every request with 404: name a service, or add rules.";
+  return [{ path, summary: "Listener without a service", detail }];
+}
+
+function ofRules({ mode, rules }: Listener, path: Path): Contradiction[] {
   const all = mode === "http" ? (rules ?? []) : [];
-  if (mode === "http" && service === null && all.length === 0)
-    return [
-      {
-        path,
-        summary: "Listener without a service",
-        detail:
-          "The listener has no service and no rules, so it would answer every request with 404: name a service, or add rules.",
-      },
-    ];
   return all.flatMap((rule, index): Contradiction[] => {
     const at = [...path, "rules", index];
     if (rule.host === null && rule.path_prefix === null)
@@ -195,8 +199,11 @@ function portsProblem(
   return `No listener has port ${secure} or ${plain}: give one of them to a listener, or set https.port to the port that serves TLS.`;
 }
 
-function ofCertificates({ domains, certificates }: Https): Contradiction[] {
-  if (!domains && !certificates) {
+function ofCertificates(
+  { domains, certificates }: Https,
+  servesDomains: Judged["serves_domains"],
+): Contradiction[] {
+  if (!domains && !certificates && !servesDomains) {
     const detail =
       "https has no domains and no certificates: name the domains for which the cluster gets a certificate, or give your own.";
     return [{ path: ["https"], summary: "HTTPS without a certificate", detail }];

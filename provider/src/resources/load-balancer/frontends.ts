@@ -1,14 +1,16 @@
-import { balancerStatus } from "@covey/agent/contract";
+import { balancerStatus, routeNames } from "@covey/agent/contract";
 import { backendName } from "./backends";
 import { statusPath, statusPort, variables } from "./balancing";
 import type { Balancing, Listener, Stats } from "./balancing";
 import { addressLines } from "./config-words";
+import { domainListeners } from "./domains";
 import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
+import { trustLines } from "./trust-proxy";
 import { matchLines, routeLines } from "./rules";
 import { frontendStreamLines } from "./streams";
-import { challengeLine, redirectLine, tlsOptions, withCertificate } from "./tls";
+import { challengeLine, redirectLine, tlsSection, withCertificate } from "./tls";
 
 const { figuresPath } = balancerStatus;
 
@@ -41,6 +43,7 @@ export function frontendSections(balancing: Balancing): string[][] {
     figuresSection,
     ...(stats === null ? [] : [statsSection(stats, host)]),
     ...(listeners.some(({ service }) => service === null) ? [noRuleSection(name)] : []),
+    ...(balancing.serves_domains ? [noInstanceSection] : []),
   ];
 }
 
@@ -71,13 +74,16 @@ function frontendSection(balancing: Balancing, frontend: Frontend, host: string)
   const bind = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
   const serving = servingLines(listener, balancing);
   if (!https) return [...headLines(frontend, bind), ...serving];
-  if (kind === "tls") {
-    const head = headLines(frontend, `${bind} ${tlsOptions(https, listener)}`);
-    return withCertificate(https, [...head, ...serving]);
-  }
-  const challenge = https.domains && port === https.http_port ? [challengeLine] : [];
-  const head = [...headLines(frontend, bind), ...challenge];
+  const servesDomains = domainListeners(balancing).includes(listener);
+  if (kind === "tls")
+    return tlsSection(https, listener, servesDomains, (options) => [
+      ...headLines(frontend, `${bind} ${options}`),
+      ...serving,
+    ]);
+  const isAsked = (https.domains !== null || servesDomains) && port === https.http_port;
+  const head = [...headLines(frontend, bind), ...(isAsked ? [challengeLine] : [])];
   if (kind === "plain") return [...head, ...serving];
+  if (servesDomains && !https.domains) return [...head, redirectLine(https)];
   const none = `load balancer '${name}' has no certificate yet: see 'covey why ${name}'`;
   // A site that has served plain HTTP stays up until its first certificate is there.
   const meanwhile = listener.port === port ? serving : [answerLine(503, none)];
@@ -107,6 +113,7 @@ function servingLines(listener: Listener, balancing: Balancing): string[] {
   const { name, https } = balancing;
   const { mode, service, rules, gzip } = listener;
   return [
+    ...trustLines(listener),
     ...matchLines(rules ?? []),
     ...guardLines(listener, name),
     ...(mode === "http" ? [...forwardedForLines, ...frontendStreamLines(balancing)] : []),
@@ -114,7 +121,7 @@ function servingLines(listener: Listener, balancing: Balancing): string[] {
       ? ["  http-request set-header x-forwarded-proto %[ssl_fc,iif(https,http)]"]
       : []),
     ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
-    ...routeLines(listener),
+    ...routeLines(listener, domainListeners(balancing).includes(listener)),
     `  default_backend ${service === null ? noRule : backendName(listener, { service })}`,
   ];
 }
@@ -140,6 +147,12 @@ function noRuleSection(name: string): string[] {
   const said = `no rule of load balancer '${name}' takes this host and path`;
   return [`backend ${noRule}`, "  mode http", answerLine(404, said)];
 }
+
+const noInstanceSection = [
+  `backend ${routeNames.noInstance}`,
+  "  mode http",
+  answerLine(503, "the service of this domain has no ready instance"),
+];
 
 function statsSection({ port, user }: Stats, host: string): string[] {
   return [

@@ -1,6 +1,8 @@
-import { backendSections } from "./backends";
+import { routeNames } from "@covey/agent/contract";
+import { backendSections, checkOptions, routeSettings } from "./backends";
 import { lingersForMs } from "./balancing";
 import type { Balancing } from "./balancing";
+import { domainListeners, versionLines } from "./domains";
 import { frontendSections } from "./frontends";
 import { rateSections } from "./guards";
 import { streamTimeout } from "./streams";
@@ -22,6 +24,7 @@ export function haproxyConfig(balancing: Balancing): string {
     ...frontendSections(balancing),
     ...rateSections(balancing),
     [".endif"],
+    ...routeSections(balancing),
   ];
   return `${sections.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
@@ -89,6 +92,22 @@ const resolversSection = [
 function defaultsSection(balancing: Balancing): string[] {
   return [
     "defaults",
+    ...defaultLines(balancing),
+    "  load-server-state-from-file global",
+    `  default-server init-addr last,none resolve-prefer ipv4 resolve-opts allow-dup-ip ${checkOptions}`,
+  ];
+}
+
+/** They come last, because a section takes its settings from the last `defaults` before it. */
+function routeSections(balancing: Balancing): string[][] {
+  const [listener] = domainListeners(balancing);
+  if (!listener) return [];
+  const { lines } = routeSettings(listener, balancing);
+  return [versionLines, [`defaults ${routeNames.defaults}`, ...defaultLines(balancing), ...lines]];
+}
+
+function defaultLines(balancing: Balancing): string[] {
+  return [
     "  log global",
     "  option dontlognull",
     `  retries ${balancing.retries ?? 3}`,
@@ -101,8 +120,5 @@ function defaultsSection(balancing: Balancing): string[] {
     "  timeout queue 5s",
     "  timeout check 1s",
     `  timeout tunnel ${streamTimeout(balancing)}`,
-    "  load-server-state-from-file global",
-    // A server that fails a request is checked again at once.
-    "  default-server init-addr last,none resolve-prefer ipv4 resolve-opts allow-dup-ip inter 1s fastinter 200ms fall 2 rise 1 observe layer4 error-limit 3 on-error fastinter",
   ];
 }

@@ -57,8 +57,12 @@ find_predecessor() {
   done
 }
 
+# Only a load balancer that serves domains gets the lines about routes (haproxy-program.ts).
+set -- "$@" -f "$ROUTES/$ROUTES_BACKENDS"
+take_routes "$@"
 haproxy -c -q "$@"
 warm_up "$@"
+take_routes "$@"
 find_predecessor
 if [ -n "$predecessor" ]; then
   echo "covey: takes over from $predecessor"

@@ -2,11 +2,11 @@ import { digestOf } from "../../connection";
 import { haproxyProgram } from "./haproxy-program";
 
 test("the program is the pinned one; if not, add a line to the changelog: load balancers restart", () => {
-  expect(digestOf(haproxyProgram)).toBe(
+  expect(digestOf(haproxyProgram({}))).toBe(
     "485eb7159c52e573ce22f79d21c6bbe761b4c00859872de5e36335d0e9386ced",
   );
 });
 
 test("the program fits into one word of an entrypoint, as agents since 0.1.0 limit it", () => {
-  expect(haproxyProgram.length).toBeLessThanOrEqual(4096);
+  expect(haproxyProgram({ serves_domains: true }).length).toBeLessThanOrEqual(4096);
 });

@@ -1,12 +1,28 @@
-import { certificateSecrets, secretsDirectory } from "@covey/agent/contract";
+import { certificateSecrets, routeNames, secretsDirectory } from "@covey/agent/contract";
 import { withVariables } from "../../connection";
-import { usersSecret } from "./balancing";
+import { type Balancing, usersSecret } from "./balancing";
 import scripts from "./generated.json";
 
-/** The program is a word of the entrypoint, because agents before 0.3.0 have no `files`. */
-export const haproxyProgram = withVariables(scripts["haproxy-program"], {
+const ofSecrets = {
   SECRETS: secretsDirectory,
   USERS: usersSecret,
   THUMBPRINT: certificateSecrets.thumbprint,
   CERTIFICATE: certificateSecrets.certificate,
-});
+};
+
+const ofRoutes = {
+  ROUTES: routeNames.folder,
+  ROUTES_BACKENDS: routeNames.backends,
+  ROUTES_CERTIFICATES: routeNames.certificates,
+};
+
+/**
+ * The program is a word of the entrypoint, because agents before 0.3.0 have no `files`. Any change of
+ * it replaces the instances, so a load balancer that serves no domains has no line about routes.
+ */
+export function haproxyProgram({ serves_domains }: Pick<Balancing, "serves_domains">): string {
+  const whole = scripts["haproxy-program"];
+  return serves_domains
+    ? withVariables(scripts["take-routes"] + whole, { ...ofSecrets, ...ofRoutes })
+    : withVariables(whole.replaceAll(/^.*routes.*\n/gim, ""), ofSecrets);
+}

@@ -58,6 +58,6 @@ export const httpsAttribute = single(
   {
     optional: true,
     description:
-      "Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or both.",
+      "Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or the load balancer's `serves_domains`.",
   },
 );

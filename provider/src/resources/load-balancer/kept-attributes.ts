@@ -32,6 +32,7 @@ export const noOptions = {
   max_header_bytes: null,
   retries: null,
   repeat_requests: null,
+  serves_domains: null,
 };
 const noRuleOptions = { allow: null, users: null, rate_limit: null, http2: null };
 export const noListenerOptions = {
@@ -41,6 +42,7 @@ export const noListenerOptions = {
   tls: null,
   gzip: null,
   accept_proxy: null,
+  trust_proxy: null,
   send_proxy: null,
 };
 
@@ -84,7 +86,7 @@ export function readKept(spec: ServiceView["spec"], state: LoadBalancerModel): K
     https: https
       ? {
           ...https,
-          ...modelOf(acmeFields, spec.certificate ?? {}, state.https),
+          ...modelOf(acmeFields, spec.certificate ?? spec.servesDomains ?? {}, state.https),
           certificates: state.https?.certificates ?? null,
         }
       : null,

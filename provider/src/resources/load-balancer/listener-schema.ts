@@ -45,6 +45,10 @@ function pathPrefix(): Validator<string> {
 }
 
 function networks(description: string) {
+  return list(types.string, { optional: true, validators: networkValidators(), description });
+}
+
+function networkValidators() {
   const rule = "an address or a network, such as `203.0.113.7` or `10.0.0.0/8`";
   const network = custom<string>(rule, (value) => {
     const [, address = "", bits = "0"] = /^([0-9a-f.:]+)(?:\/(\d{1,3}))?$/i.exec(value) ?? [];
@@ -53,9 +57,34 @@ function networks(description: string) {
       ? undefined
       : `${JSON.stringify(value)} is not ${rule}`;
   });
-  const validators = [sizeBetween(1, networksMax), eachElement(network)];
-  return list(types.string, { optional: true, validators, description });
+  return [sizeBetween(1, networksMax), eachElement(network)];
 }
+
+const trustProxy = single(
+  {
+    from: list(types.string, {
+      required: true,
+      validators: networkValidators(),
+      description: "Addresses and networks of the proxies.",
+    }),
+    header: string({
+      optional: true,
+      default: "x-forwarded-for",
+      validators: [
+        stringMatches(
+          /^(?!forwarded$)[a-z0-9-]{1,64}$/i,
+          "the name of a header that holds only addresses, such as `cf-connecting-ip`",
+        ),
+      ],
+      description: "The header in which they name the client.",
+    }),
+  },
+  {
+    optional: true,
+    description:
+      "Proxies in front, such as Cloudflare, which name the client in a header. `allow`, `rate_limit` and the services then see that client. Only for `http`.",
+  },
+);
 
 /** `byDefault` ends each description. */
 function guards(byDefault: string) {
@@ -192,6 +221,7 @@ export const listenersAttribute = listNested(
     accept_proxy: networks(
       "Addresses and networks of proxies in front. Their connections must begin with a PROXY header (version 1 or 2), which names the client. Other clients connect as usual.",
     ),
+    trust_proxy: trustProxy,
     send_proxy: string({
       optional: true,
       validators: [oneOf("v1", "v2")],

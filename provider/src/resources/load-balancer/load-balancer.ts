@@ -1,4 +1,4 @@
-import { formatTime, type ServiceView } from "@covey/agent/contract";
+import { type Claim, claimsOf, formatTime, type ServiceView } from "@covey/agent/contract";
 import { isUnknown, PluginError, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, OperationContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf, persist, withCluster } from "../cluster-client";
@@ -16,7 +16,7 @@ import {
 import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
 import { isUnfinished } from "../service/unfinished";
 import { asService, fromService, keepingInstances } from "./as-service";
-import type { Balancing } from "./balancing";
+import { type Balancing, variables } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
 import { haproxyConfig } from "./haproxy-config";
@@ -79,9 +79,9 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
  */
 function reportContradictions(
   { diagnostics }: OperationContext,
-  { listeners, stats, constraints, https }: LoadBalancerPlan,
+  { listeners, stats, constraints, https, serves_domains }: LoadBalancerPlan,
 ): void {
-  const judged = { listeners, stats, constraints, https };
+  const judged = { listeners, stats, constraints, https, serves_domains };
   if (!allKnown(judged)) return;
   for (const { summary, detail, path } of contradictions(judged))
     diagnostics.error(summary, detail, path);
@@ -108,6 +108,18 @@ async function planLoadBalancer(
     haproxy_config: config,
     ...(changes ? { version: UNKNOWN, healthy: UNKNOWN } : { version, healthy }),
   };
+}
+
+export function claimsOfBalancer(planned: LoadBalancerPlan): Claim[] {
+  const { name, serves_domains, listeners, https } = planned;
+  const known = { name, serves_domains, listeners, https };
+  if (serves_domains !== true || !allKnown(known)) return [];
+  return claimsOf({
+    name: known.name,
+    servesDomains: {},
+    certificate: { domains: known.https?.domains ?? [] },
+    env: { [variables.attributes]: JSON.stringify({ listeners }) },
+  });
 }
 
 async function warnOfRoom(

@@ -2,6 +2,7 @@
 import { backendName } from "./backends";
 import type { Listener, Rule } from "./balancing";
 import { requestedHost, word } from "./config-words";
+import { isRouted, lookUpLines, routedLine } from "./domains";
 import { isGuarded } from "./guards";
 
 /** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the first that matches. */
@@ -22,10 +23,13 @@ export function matchLines(rules: readonly Rule[]): string[] {
   ];
 }
 
-export function routeLines(listener: Listener): string[] {
-  return (listener.rules ?? []).map(
-    (rule, index) => `  use_backend ${backendName(listener, rule)} if ${condition(rule, index)}`,
-  );
+/** A rule takes requests from a service's domain only if it names that very host. */
+export function routeLines(listener: Listener, servesDomains: boolean): string[] {
+  const ofRules = (listener.rules ?? []).map((rule, index) => {
+    const yields = servesDomains && (rule.host === null || rule.host.startsWith("*."));
+    return `  use_backend ${backendName(listener, rule)} if ${condition(rule, index)}${yields ? ` !${isRouted}` : ""}`;
+  });
+  return servesDomains ? [...lookUpLines, ...ofRules, routedLine] : ofRules;
 }
 
 /**

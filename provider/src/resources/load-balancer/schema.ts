@@ -71,6 +71,11 @@ export const loadBalancerSchema = {
     }),
     listeners: listenersAttribute,
     https: httpsAttribute,
+    serves_domains: bool({
+      optional: true,
+      description:
+        "Serve the `domains` of all services in the cluster, on the two ports of `https`, or without it on the first HTTP listener. With `https`, each gets a certificate, and you accept the authority's terms of service. Needs HAProxy 3.0.",
+    }),
     address: string({
       optional: true,
       default: "node",

@@ -3,6 +3,7 @@ import { secretsDirectory } from "@covey/agent/contract";
 import { variables } from "./balancing";
 import type { Https, Listener } from "./balancing";
 import { requestedHost } from "./config-words";
+import { certificatesOption } from "./domains";
 import { ownCertificateSecret } from "./own-certificates";
 
 /** TLS 1.2 only with forward secrecy and authenticated encryption, as TLS 1.3 always has. */
@@ -16,14 +17,37 @@ export const tlsGlobalLines = [
 ];
 
 /** Options of a `bind` line. The client's host name chooses the certificate, or else the first. */
-export function tlsOptions({ domains, certificates }: Https, { mode, http2 }: Listener): string {
+function tlsOptions(
+  { domains, certificates }: Https,
+  listener: Listener,
+  routed: string[],
+): string {
+  const { mode, http2 } = listener;
   const own = (certificates ?? []).map(
     (_, index) => `crt ${secretsDirectory}/${ownCertificateSecret(index)}`,
   );
   const alpn = mode === "http" ? ["alpn h2,http/1.1"] : http2 ? ["alpn h2"] : [];
   // Last, because the line ends at an empty word.
   const issued = domains ? [`"\${${variables.issued}[*]}"`] : [];
-  return ["ssl", ...alpn, ...own, ...issued].join(" ");
+  return ["ssl", ...alpn, ...own, ...routed, ...issued].join(" ");
+}
+
+/** The section of a listener with TLS, by the options of its `bind` line. */
+export function tlsSection(
+  https: Https,
+  listener: Listener,
+  servesDomains: boolean,
+  linesWith: (options: string) => string[],
+): string[] {
+  const routed = servesDomains ? [certificatesOption] : [];
+  const usual = linesWith(tlsOptions(https, listener, routed));
+  if (!servesDomains) return withCertificate(https, usual);
+  // Without a certificate of its own, a stranger would be shown that of some app.
+  return withCertificate(
+    https,
+    usual,
+    linesWith(tlsOptions(https, listener, [...routed, "strict-sni"])),
+  );
 }
 
 /** Chooses between lines when the instance starts. HAProxy refuses TLS without a certificate. */

@@ -1,0 +1,29 @@
+/** Takes the client's address from the header of a trusted proxy. */
+import type { Listener } from "./balancing";
+import { addressLines } from "./config-words";
+
+/** HAProxy cannot loop, so it looks behind at most this many proxies. */
+const hops = [1, 2, 3, 4];
+
+/**
+ * Goes back from the header's last value for as long as the sender is trusted, because the client may
+ * have written the earlier values. From then on `src` is the client, for this request only. The app
+ * gets no value that was not checked.
+ */
+export function trustLines({ trust_proxy: trusted }: Listener): string[] {
+  if (!trusted) return [];
+  const header = trusted.header.toLowerCase();
+  return [
+    ...addressLines("trusted", trusted.from),
+    "  http-request set-var(txn.hop) int(0) if trusted",
+    ...hops.flatMap((hop) => {
+      const value = `req.hdr_ip(${header},-${hop})`;
+      return [
+        `  http-request set-var(txn.hop) int(${hop}) if trusted { var(txn.hop) -m int ${hop - 1} } { ${value} -m found }`,
+        `  http-request set-src ${value} if { var(txn.hop) -m int ${hop} }`,
+      ];
+    }),
+    "  http-request del-header x-forwarded-for",
+    ...(header === "x-forwarded-for" ? [] : [`  http-request set-header ${header} %[src]`]),
+  ];
+}
