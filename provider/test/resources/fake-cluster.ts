@@ -3,7 +3,7 @@ import type { Server } from "node:https";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { JobInput } from "@covey/agent/contract";
+import { claimsOf, type JobInput } from "@covey/agent/contract";
 import { issueNodeCertificate } from "../../src/connection";
 import type { KeyPair } from "../../src/connection";
 import { authority, token } from "./driver";
@@ -37,6 +37,10 @@ export class FakeCluster {
   readonly puts: Json[] = [];
   /** Successive answers about a service after it was put. The last one repeats. */
   views: Json[] = [{ phase: "running" }];
+  /** By service: what is said about it besides. */
+  readonly viewOf = new Map<string, Json>();
+  /** How often a service was asked for since the last one was put. */
+  looks = 0;
   tasks: Json[][] = [[]];
   /** By service: its tasks, in the place of `tasks`. */
   readonly tasksOf = new Map<string, Json[]>();
@@ -57,7 +61,6 @@ export class FakeCluster {
   unanswered: string[] | undefined;
   readonly #server: Server;
   readonly #taken = new Set<Socket>();
-  #looks = 0;
 
   private constructor({ certificate, privateKey }: KeyPair) {
     this.#server = createServer({ cert: certificate, key: privateKey }, (asked, answer) => {
@@ -140,6 +143,8 @@ export class FakeCluster {
 
   #rest(asked: IncomingMessage, body: string): [number, unknown] {
     const path = (asked.url ?? "").split("?")[0] ?? "";
+    if (path === "/v1/domains")
+      return [200, [...this.services.values()].flatMap((spec) => claimsOf(spec as never))];
     if (path === "/v1/tasks") return [200, this.#tasks(asked)];
     const name = /^\/v1\/services\/([^/]+)/.exec(path)?.[1] ?? "";
     if (path.endsWith("/why")) return [200, { service: name, ...this.why }];
@@ -164,7 +169,7 @@ export class FakeCluster {
       this.services.delete(name);
       return [204, undefined];
     }
-    this.#looks++;
+    this.looks++;
     return [200, this.#view(name)];
   }
 
@@ -173,7 +178,7 @@ export class FakeCluster {
     this.retired.delete(name);
     const provision = shownProvision(name, spec["provision"] as Provision | undefined);
     this.services.set(name, { ports: [], env: {}, constraints: [], ...spec, provision });
-    this.#looks = 0;
+    this.looks = 0;
     return this.#view(name);
   }
 
@@ -181,7 +186,7 @@ export class FakeCluster {
     const spec = this.services.get(name) ?? {};
     const { instances, ...rest } = spec;
     const healthy = instances;
-    const said = this.views[Math.min(this.#looks, this.views.length - 1)];
+    const said = this.views[Math.min(this.looks, this.views.length - 1)];
     const version = String(JSON.stringify(rest).length);
     return {
       spec,
@@ -193,6 +198,7 @@ export class FakeCluster {
       updated: healthy,
       failures: 0,
       ...said,
+      ...this.viewOf.get(name),
     };
   }
 }

@@ -6,7 +6,13 @@
  * id, because the stack's own id changes when its state moves, and an import keeps the former owner
  * until the first change.
  */
-import type { CallOptions, Owner, OwnersView } from "@covey/agent/contract";
+import {
+  type CallOptions,
+  type Claim,
+  clashes,
+  type Owner,
+  type OwnersView,
+} from "@covey/agent/contract";
 import { ApiError, type CoveyClient } from "../../client";
 import { isUnknown } from "../../plugin";
 import type { DeferrableContext, Resource, ResourceContext } from "../../plugin";
@@ -17,6 +23,7 @@ import { isPassing, told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import type { AddressOf } from "../replacements/refusals";
 import { deadlineIn } from "../waiting";
+import { newClaims, refuseSecondClaim, takenDomain } from "./domains";
 import { belongsToAnother, existsAlready, leftAlone, takesFromAnother } from "./refusals";
 import type { Stack } from "./stack";
 import { takenOver, type Thing, thingOf, type ThingType, thingTypes } from "./thing";
@@ -66,6 +73,7 @@ export class Owners {
       modifyPlan: async (context, request) => {
         const { planned } = request;
         const isKnown = !isUnknown(planned["name"]) && !isUnknown(planned["cluster"]);
+        refuseSecondClaim(context as Context, type, planned);
         if (isKnown && !this.isRecovery)
           await this.#refuseInPlan(context as DeferrableContext<ProviderData>, type, request);
         return (await definition.modifyPlan?.(context, request)) ?? planned;
@@ -77,12 +85,14 @@ export class Owners {
     return {
       create: async (context, plan) => {
         await this.#refuseTakeOver(context as Context, takenOver(type, plan, undefined));
+        await this.#refuseDomains(context as Context, thingOf(type, plan), newClaims(type, plan));
         await this.#claim(context as Context, thingOf(type, plan), plan);
         return definition.create(context, plan);
       },
       update: async (given, plan, state) => {
         const [context, thing] = [given as Context, thingOf(type, plan)];
         await this.#refuseTakeOver(context, takenOver(type, plan, state));
+        await this.#refuseDomains(context, thing, newClaims(type, plan, state));
         if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
           const owner = await ownerOf(context, thing);
@@ -158,6 +168,38 @@ export class Owners {
     if (owner) throw belongsToAnother(thing, owner, this.stack);
     const ofSource = source && (await foreignOwnerOf(source));
     if (ofSource) throw takesFromAnother(source, ofSource, this.stack);
+    const claims = newClaims(type, planned, prior);
+    if (claims.length === 0) return;
+    const taken = await askBriefly(context, thing.cluster, (client, call) =>
+      this.#foreignClaim(context, { thing, claims }, client, call),
+    );
+    if (taken) throw takenDomain(thing, taken, this.stack);
+  }
+
+  async #refuseDomains(context: Context, thing: Thing, claims: readonly Claim[]): Promise<void> {
+    if (claims.length === 0) return;
+    const ask = askPatiently(context, thing, declareWithinMs, "saved");
+    // The answer that this apply has kept may be older than another stack's deploy.
+    context.providerData.plan.in(thing.cluster).owners = undefined;
+    const taken = await ask((client) => this.#foreignClaim(context, { thing, claims }, client));
+    if (taken) throw takenDomain(thing, taken, this.stack);
+  }
+
+  /** The first of these domains that a service or a load balancer outside this stack has. */
+  async #foreignClaim(
+    context: Context,
+    { thing, claims }: { readonly thing: Thing; readonly claims: readonly Claim[] },
+    client: CoveyClient,
+    call?: CallOptions,
+  ): Promise<(Claim & { readonly owner: Owner | undefined }) | undefined> {
+    const all = (await client.domains(call).catch(ignoreRefusal)) ?? [];
+    for (const other of all.filter((one) => claims.some((claim) => clashes(claim, one)))) {
+      const holder = thingOf(thing, { cluster: thing.cluster, name: other.service });
+      const owner = (await ownersIn(context, thing, client, call))[holder.key];
+      const isOwn = (owner && this.#isOwn(context, owner)) || (await this.#isInState(holder));
+      if (!isOwn) return { ...other, owner };
+    }
+    return undefined;
   }
 
   async #refuseTakeOver(context: Context, source: Thing | undefined): Promise<void> {

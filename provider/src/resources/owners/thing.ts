@@ -1,4 +1,4 @@
-import type { OwnedKind } from "@covey/agent/contract";
+import type { Claim, OwnedKind } from "@covey/agent/contract";
 import { timeoutMs } from "../../plugin";
 import { backup } from "../backup/backup";
 import { accessOf } from "../cluster-client";
@@ -7,8 +7,10 @@ import { framework } from "../framework/framework";
 import { image } from "../image/image";
 import { job } from "../job/job";
 import type { AccessKey } from "../keys/access-key";
+import { claimsOfBalancer } from "../load-balancer/load-balancer";
 import { notify } from "../notify/notify";
 import { role } from "../role/role";
+import { claimsOfService } from "../service/domains";
 import { service } from "../service/operations";
 import { imageTimeouts, serviceTimeouts } from "../timeouts";
 import { volume } from "../volume/volume";
@@ -20,6 +22,8 @@ export interface ThingType {
   readonly isSingle?: true;
   /** The attribute that names another thing of its kind, whose place and data it takes. */
   readonly takesOver?: string;
+  /** The domains that a planned resource has, as far as they are known. Absent: it has none. */
+  readonly claims?: (planned: never) => readonly Claim[];
   /** The limit of a create by the attribute `timeouts`. Absent: it has none. */
   readonly createMs?: (given: never) => number;
 }
@@ -32,8 +36,8 @@ const serviceType: ThingType = {
 
 /** The resources that are things in a cluster, by Terraform's type. */
 export const thingTypes: Readonly<Record<string, ThingType>> = {
-  covey_service: serviceType,
-  covey_load_balancer: serviceType,
+  covey_service: { ...serviceType, claims: claimsOfService },
+  covey_load_balancer: { ...serviceType, claims: claimsOfBalancer },
   covey_image: {
     kind: "image",
     declared: image,

@@ -3,7 +3,7 @@
  * is the provider's only memory of a plan. Its entries are keyed by cluster, type and name, because
  * one stack may have several clusters with equal names in them.
  */
-import type { OwnersView } from "@covey/agent/contract";
+import type { Claim, OwnersView } from "@covey/agent/contract";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
@@ -30,6 +30,8 @@ export class ClusterPlan implements PlanPart {
   readonly said = new Set<string>();
   /** The cluster's answer to the question which stack owns what. */
   owners: Promise<OwnersView> | undefined;
+  /** By domain: the service that this plan has given it to. */
+  readonly claims = new Map<string, Claim>();
   /** The things that this apply has begun to create, as `KIND/NAME`. */
   readonly created = new Set<string>();
   readonly #byName = new Map<string, Declared[]>();

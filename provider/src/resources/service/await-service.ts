@@ -82,22 +82,31 @@ export async function awaitService(
 
 /** A warning for a service that is deployed as far as an apply can take it. */
 export function leftToDo(view: ServiceView): [summary: string, detail: string] | undefined {
-  const {
-    spec: { name },
-    canary,
-    certificate,
-  } = view;
+  const { canary } = view;
+  const { name } = view.spec;
   if (canary)
     return [
       `Service '${name}' waits for you to promote its canary`,
       `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' rolls it back.`,
     ];
-  if (!certificate || (certificate.delivered && certificate.problem === undefined))
-    return missingInstances(view);
+  const unpublished = unpublishedOf(view);
+  if (!unpublished) return missingInstances(view);
   return [
-    `'${name}' waits for its certificate`,
-    `The reason: ${certificate.problem ?? "the authority has not answered yet"}.\n\nThe cluster keeps trying, without another apply: 'covey why ${name}' shows how far it is.`,
+    `'${name}' waits for ${unpublished.what}`,
+    `The reason: ${unpublished.problem ?? unpublished.otherwise}.\n\nThe cluster keeps trying, without another apply: 'covey why ${name}' shows how far it is.`,
   ];
+}
+
+/** Why clients cannot reach the service by its domains. Without a `problem`, waiting may help. */
+function unpublishedOf({ certificate, routes }: ServiceView) {
+  const ofRoutes = routes?.isServed === false && {
+    what: "a load balancer",
+    problem: routes.problem,
+    otherwise: "not every instance of the load balancers serves its domains yet",
+  };
+  if (!certificate || (certificate.delivered && certificate.problem === undefined)) return ofRoutes;
+  const { problem } = certificate;
+  return { what: "its certificate", problem, otherwise: "the authority has not answered yet" };
 }
 
 type Stage =
@@ -114,13 +123,14 @@ const stageOfShortage = { updating: "deploying", updated: "running", held: "held
 
 /** The phase, or what the service waits for besides its instances. */
 function stageOf(view: ServiceView): Stage {
-  const { step, canary, certificate } = view;
+  const { step, canary } = view;
   const phase = phaseOf(view);
   if (step?.state === "failed") return step.run === undefined ? "job-missing" : "job-failed";
   if (step?.lostOn) return "job-lost";
   if (canary?.state === "waits") return "promotion";
-  const isOrdered = certificate && !certificate.delivered && certificate.problem === undefined;
-  return phase === "running" && isOrdered ? "certificate" : phase;
+  const unpublished = unpublishedOf(view);
+  const isComing = unpublished && unpublished.problem === undefined;
+  return phase === "running" && isComing ? "certificate" : phase;
 }
 
 function phaseOf({ phase, shortage }: ServiceView): Stage {
@@ -195,7 +205,7 @@ class Progress {
     if (stage === "running" || performance.now() < this.#nextMs) return;
     this.#nextMs = performance.now() + progressMs;
     const summary =
-      stage === "certificate" ? "its certificate is being ordered" : await this.#why();
+      stage === "certificate" ? "its certificate or its route is on the way" : await this.#why();
     if (summary === undefined || summary === this.last) return;
     this.last = summary;
     this.tell?.(summary);

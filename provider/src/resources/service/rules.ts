@@ -1,4 +1,9 @@
-import { everywhereProblems, provisionLimits, scaleProblems } from "@covey/agent/contract";
+import {
+  domainProblems,
+  everywhereProblems,
+  provisionLimits,
+  scaleProblems,
+} from "@covey/agent/contract";
 import { custom, isUnknown } from "../../plugin";
 import type { Problem, Validator } from "../../plugin";
 import { allKnown } from "../known";
@@ -105,6 +110,28 @@ export const asksItsOwnPorts: Validator<Fields> = custom(
   },
 );
 
+/** The cluster would refuse such domains, too, but only during the apply. */
+export const domainsHavePort: Validator<Fields> = custom(
+  "`domains` need a first port for TCP, and no `certificate`",
+  ({ domains, certificate, ports, shared_ports: sharedPorts }) => {
+    const given = { domains, certificate, ports, sharedPorts };
+    if (!domains || !allKnown(given)) return undefined;
+    const known = withoutNulls(given) as Parameters<typeof domainProblems>[0];
+    const protocols = ((ports ?? []) as Fields[]).map(({ protocol }) => ({
+      protocol: protocol === "udp" ? "udp" : "tcp",
+    }));
+    return domainProblems({ ...known, ports: protocols }).map(({ path, message }) => ({
+      path,
+      rule: "Must be servable by a load balancer",
+      problem: message,
+    }));
+  },
+);
+
+function withoutNulls(given: object): unknown {
+  return JSON.parse(JSON.stringify(given), (_, value: unknown) => value ?? undefined);
+}
+
 export const everywhereAlone: Validator<Fields> = custom(
   "`everywhere` is not combined with `instances`, `exclusive` or constraints that compare nodes",
   contradictingEverywhere,
@@ -142,10 +169,7 @@ export const scaleAlone: Validator<Fields> = custom(
     if (!scale && !yields) return undefined;
     const given = { name, scale, yields, instances, everywhere, exclusive };
     if (!allKnown(given)) return undefined;
-    const known = JSON.parse(
-      JSON.stringify(given),
-      (_, value: unknown) => value ?? undefined,
-    ) as Parameters<typeof scaleProblems>[0];
+    const known = withoutNulls(given) as Parameters<typeof scaleProblems>[0];
     return scaleProblems({ ...known, volumes: Array.isArray(volumes) ? volumes : [] }).map(
       ({ path, message }) => ({
         path,

@@ -8,6 +8,7 @@ import {
   asksItsOwnPorts,
   constraintValues,
   distinctNames,
+  domainsHavePort,
   everywhereAlone,
   scaleAlone,
   secretsAndFilesFit,
@@ -43,7 +44,7 @@ const systemAttribute = single(
 export const serviceSchema = {
   description:
     "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. `timeouts` of create and update limit the time without progress. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
-  validators: [asksItsOwnPorts, everywhereAlone, scaleAlone, secretsAndFilesFit],
+  validators: [asksItsOwnPorts, domainsHavePort, everywhereAlone, scaleAlone, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: withMore(attributesOf({ name }).name, {

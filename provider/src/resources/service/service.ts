@@ -5,6 +5,7 @@ import { declaredId, findToImport, followCluster } from "../declared";
 import { warnOfDefaultMemory } from "../default-memory";
 import type { ProviderData } from "../provider-data";
 import { warnOfOtherProcessors } from "./default-images";
+import { handOverDomains } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
@@ -45,11 +46,15 @@ export const serviceResource = withProviderData<ProviderData>().resource({
 
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
+    await handOverDomains(state, plan.domains, deadline);
     await followCluster(service, context, { plan, state, deadline });
     return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
-  delete: (context, state) => retire(service, context, state, deadlineOf(context, state, "delete")),
+  async delete(context, state) {
+    await handOverDomains(state, null, deadlineOf(context, state, "delete"));
+    await retire(service, context, state, deadlineOf(context, state, "delete"));
+  },
 
   async import(context, name) {
     const imported = await findToImport(service, context.providerData, name);
