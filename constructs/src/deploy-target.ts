@@ -6,8 +6,8 @@ import { BuiltImage, type Image } from "./image";
 import { Job } from "./job";
 import type { JobProps } from "./job";
 import { warnOfDefaultMemory } from "./default-memory";
-import { LoadBalancer } from "./load-balancer";
-import type { LoadBalancerProps } from "./load-balancer";
+import { LoadBalancer, withListeners } from "./load-balancer";
+import type { DomainBalancerProps, LoadBalancerProps } from "./load-balancer";
 import type { Ground } from "./members/ground";
 import { followMoves } from "./moves";
 import { checkedName } from "./names";
@@ -169,12 +169,16 @@ export abstract class DeployTarget extends SystemTarget {
    */
   addLoadBalancer<Text extends string>(
     name: string,
-    written: Written<LoadBalancerProps, Text>,
+    written: Written<LoadBalancerProps | DomainBalancerProps, Text>,
   ): LoadBalancer {
-    const props = inFull(`load balancer '${name}'`, written, loadBalancerUnits);
+    const props = inFull<LoadBalancerProps | DomainBalancerProps>(
+      `load balancer '${name}'`,
+      written,
+      loadBalancerUnits,
+    );
     this.checkNewService(name);
     const balancer = new LoadBalancer(this, idOf("load-balancer", name, this.allLoadBalancers), {
-      ...props,
+      ...withListeners(props),
       name,
       accessKey: this.reference,
     });

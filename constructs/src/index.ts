@@ -29,9 +29,10 @@ export type {
   Rule,
   Target,
   TcpListener,
+  TrustedProxy,
 } from "./listener";
 export { LoadBalancer } from "./load-balancer";
-export type { Https, LoadBalancerProps, Stats } from "./load-balancer";
+export type { DomainBalancerProps, Https, LoadBalancerProps, Stats } from "./load-balancer";
 export type { Encryption, Firewall, Network } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";

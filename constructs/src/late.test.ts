@@ -318,6 +318,7 @@ describe("whatever Terraform knows only later", () => {
       name: "web",
       instances: 2,
       tags: ["v2"],
+      domains: ["shop.example.org"],
       exclusive: true,
       everywhere: false,
       beforeUpdate: "migrate",
@@ -473,8 +474,10 @@ describe("whatever Terraform knows only later", () => {
           sendProxy: "v2",
           users: { ops: "p" },
           rateLimit: { requests: 1, perMs: 1000 },
+          trustProxy: { from: ["10.0.0.3"], header: "cf-connecting-ip" },
         },
       ],
+      servesDomains: true,
       https: {
         domains: ["a.example"],
         email: "e",

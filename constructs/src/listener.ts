@@ -1,6 +1,6 @@
 import type { LoadBalancerListeners, LoadBalancerListenersRules } from "./generated/load-balancer";
 import { given } from "./given";
-import { checked, holdsAny, isLate, whenKnown } from "./late";
+import { checked, holdsAny, isLate, listOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkedName } from "./names";
 import { isPort } from "./ports";
@@ -60,6 +60,14 @@ interface Port {
   readonly sendProxy?: "v1" | "v2";
 }
 
+/** `allow`, `rateLimit` and the services see the client that such a proxy names. */
+export interface TrustedProxy {
+  /** Addresses and networks of the proxies. The header of any other sender is not believed. */
+  readonly from: readonly string[];
+  /** The header, such as `cf-connecting-ip`. @default "x-forwarded-for" */
+  readonly header?: string;
+}
+
 export interface HttpListener extends Port, Guards {
   /** The protocol. @default "http" */
   readonly mode?: "http";
@@ -67,6 +75,8 @@ export interface HttpListener extends Port, Guards {
   readonly service?: Target;
   /** The first matching rule decides. @default none */
   readonly rules?: readonly Rule[];
+  /** Proxies in front, such as Cloudflare, which name the client in a header. @default none */
+  readonly trustProxy?: TrustedProxy;
   /** Keep each client at one instance, by a cookie. @default false */
   readonly sticky?: boolean | Late;
   /** Compress text, JSON, XML and SVG. @default false */
@@ -86,18 +96,24 @@ export interface TcpListener extends Port, Pick<Guards, "allow"> {
 export type Listener = HttpListener | TcpListener;
 
 /** @throws Error if the listener has no service, RangeError if the port is invalid */
-export function listenerConfig(balancer: string, listener: Listener): LoadBalancerListeners {
+export function listenerConfig(
+  { name: balancer, servesDomains }: { readonly name: string; readonly servesDomains?: unknown },
+  listener: Listener,
+): LoadBalancerListeners {
   const { port, mode, service } = listener;
   const where = `load balancer '${balancer}': listener ${port}`;
   checkPort(where, port);
-  const { rules = [], sticky } = listener as HttpListener;
+  const { rules = [], sticky, trustProxy } = listener as HttpListener;
   if (mode === "tcp") checkBytes(where, rules, sticky !== undefined && sticky !== false);
-  if (service === undefined && !holdsAny(rules))
+  if (service === undefined && !holdsAny(rules) && !servesDomains)
     throw new Error(`${where} has no service and no rules; name a service, or add rules`);
   return {
     port,
     ...given(listener, "mode", "loopback", "balance", "tls", "http2", "acceptProxy", "sendProxy"),
     ...given(listener as HttpListener, "sticky", "gzip", "stripAuthorization", ...guards),
+    ...(trustProxy && {
+      trustProxy: whenKnown(trustProxy, (known) => ({ ...known, from: listOf(known.from) })),
+    }),
     ...(service !== undefined && { service: nameOf(service) }),
     ...(holdsAny(rules) && {
       rules: whenKnown(rules, (known) => known.map((rule) => ruleConfig(where, rule))),

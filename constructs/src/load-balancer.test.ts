@@ -178,3 +178,35 @@ describe("a load balancer", () => {
     );
   });
 });
+
+describe("domains", () => {
+  it.each([
+    [{}, 80],
+    [{ https: {} }, 443],
+    [{ https: { port: 8443 } }, 8443],
+  ])("need no listener of a load balancer with %j", (props, port) => {
+    const made = cluster();
+    made.addLoadBalancer("front", { servesDomains: true, ...props });
+    expect(synthesised(made)).toMatchObject({ serves_domains: true, listeners: [{ port }] });
+  });
+
+  const service = (...domains: string[]) =>
+    cluster().addService("web", { image: "web", port: 80, domains });
+
+  it("are taken as people type them", () => {
+    const typed = ["Shop.Example.org.", "https://shop.example.org/", " bücher.example.org"];
+    expect(service(...typed).resource.domainsInput).toEqual([
+      "shop.example.org",
+      "xn--bcher-kva.example.org",
+    ]);
+  });
+
+  it.each([
+    ["*.example.org", "has a wildcard"],
+    ["example.org/shop", "write 'example.org'"],
+    ["example.org:8443", "write 'example.org'"],
+    ["a.org, b.org", "is no host name"],
+  ])("refuse %s", (domain, why) => {
+    expect(() => service(domain)).toThrow(why);
+  });
+});

@@ -25,7 +25,7 @@ export interface Stats {
   readonly login?: { readonly user: string; readonly password: string };
 }
 
-/** Needs `domains`, `certificates` or both. */
+/** Needs `domains`, `certificates` or the load balancer's `servesDomains`. */
 export interface Https {
   /**
    * The cluster gets a certificate for them and renews it. They must lead to the load balancer.
@@ -85,6 +85,12 @@ export interface LoadBalancerProps extends Limits {
    * @default none
    */
   readonly https?: Https;
+  /**
+   * Serves the `domains` of all services in the cluster, also those of other stacks, without a change
+   * here. With `https`, each gets a certificate.
+   * @default false
+   */
+  readonly servesDomains?: boolean;
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
   /**
@@ -117,6 +123,20 @@ export interface LoadBalancerProps extends Limits {
   readonly stats?: Stats;
   /** Further constraints; there is always at most one instance per node. @default none */
   readonly constraints?: readonly Constraint[];
+}
+
+/** A load balancer that serves the domains of services needs no listener of its own. */
+export interface DomainBalancerProps extends Omit<LoadBalancerProps, "listeners"> {
+  /** As in `LoadBalancerProps`. */
+  readonly servesDomains: true;
+  /** As in `LoadBalancerProps`. @default one on the port of `https`, or else on port 80 */
+  readonly listeners?: readonly Listener[];
+}
+
+export function withListeners(props: LoadBalancerProps | DomainBalancerProps): LoadBalancerProps {
+  const { https, servesDomains } = props;
+  const usual = servesDomains ? [{ port: https ? (https.port ?? 443) : 80 }] : [];
+  return { ...props, listeners: props.listeners ?? usual };
 }
 
 export interface LoadBalancerConfig extends LoadBalancerProps {
@@ -153,7 +173,7 @@ export class LoadBalancer extends Construct {
       ...((config.instances !== undefined || !this.everywhere) && { instances: this.instances }),
       ...(this.everywhere && { everywhere: this.everywhere }),
       listeners: whenKnown(this.listeners, (known) =>
-        known.map((one) => listenerConfig(this.name, one)),
+        known.map((one) => listenerConfig(config, one)),
       ),
       ...(config.image !== undefined && { image: imageOf(this, config.image) }),
       ...optional(config),
@@ -234,7 +254,7 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
     ...given(config, "cpus", "address", "check", "drainMs"),
     ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
-    ...given(config, "retries", "repeatRequests"),
+    ...given(config, "retries", "repeatRequests", "servesDomains"),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),
     ...(https && { https: https as LoadBalancerHttps }),
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),

@@ -1,4 +1,5 @@
 import { dependOn } from "./depend-on";
+import { domainsOf } from "./domains";
 import type { Construct } from "./engine";
 import { Service as ServiceResource } from "./generated/service";
 import type {
@@ -98,6 +99,12 @@ export interface ServiceProps extends WorkloadProps {
    * @default false
    */
   readonly everywhere?: boolean | Late;
+  /**
+   * Host names such as `shop.example.org`. Load balancers with `servesDomains` lead their requests to
+   * the first port, and get their certificates.
+   * @default none
+   */
+  readonly domains?: readonly string[];
   /** Each tag is another DNS name of the service, `TAG.NAME.service.consul`. @default none */
   readonly tags?: readonly string[];
   /**
@@ -241,6 +248,7 @@ export class Service extends Workload implements Linkable {
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages"),
+      ...(holdsAny(config.domains ?? []) && { domains: domainsOf(this.title, config.domains) }),
       ...this.ofSystems(config),
       ...this.optional(),
     };

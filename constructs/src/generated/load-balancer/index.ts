@@ -45,7 +45,7 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly everywhere?: boolean | cdktf.IResolvable;
   /**
-  * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or both.
+  * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or the load balancer's `serves_domains`.
   */
   readonly https?: LoadBalancerHttps;
   /**
@@ -96,6 +96,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   * Limit for an instance that is silent before or during its answer.
   */
   readonly serverTimeoutMs?: number;
+  /**
+  * Serve the `domains` of all services in the cluster, on the two ports of `https`, or without it on the first HTTP listener. With `https`, each gets a certificate, and you accept the authority's terms of service. Needs HAProxy 3.0.
+  */
+  readonly servesDomains?: boolean | cdktf.IResolvable;
   /**
   * HAProxy's own statistics page. Default: none.
   */
@@ -1279,6 +1283,130 @@ export class LoadBalancerListenersRulesList extends cdktf.ComplexList {
     return new LoadBalancerListenersRulesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
   }
 }
+export interface LoadBalancerListenersTrustProxy {
+  /**
+  * Addresses and networks of the proxies.
+  */
+  readonly from: string[];
+  /**
+  * The header in which they name the client.
+  */
+  readonly header?: string;
+}
+
+export function loadBalancerListenersTrustProxyToTerraform(struct?: LoadBalancerListenersTrustProxy | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    from: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.from),
+    header: cdktf.stringToTerraform(struct!.header),
+  }
+}
+
+
+export function loadBalancerListenersTrustProxyToHclTerraform(struct?: LoadBalancerListenersTrustProxy | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    from: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.from),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    header: {
+      value: cdktf.stringToHclTerraform(struct!.header),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerListenersTrustProxyOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerListenersTrustProxy | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._from !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.from = this._from;
+    }
+    if (this._header !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.header = this._header;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerListenersTrustProxy | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._from = undefined;
+      this._header = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._from = value.from;
+      this._header = value.header;
+    }
+  }
+
+  // from - computed: false, optional: false, required: true
+  private _from?: string[];
+  public get from() {
+    return this.getListAttribute('from');
+  }
+  public set from(value: string[]) {
+    this._from = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get fromInput() {
+    return this._from;
+  }
+
+  // header - computed: true, optional: true, required: false
+  private _header?: string;
+  public get header() {
+    return this.getStringAttribute('header');
+  }
+  public set header(value: string) {
+    this._header = value;
+  }
+  public resetHeader() {
+    this._header = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get headerInput() {
+    return this._header;
+  }
+}
 export interface LoadBalancerListeners {
   /**
   * Addresses and networks of proxies in front. Their connections must begin with a PROXY header (version 1 or 2), which names the client. Other clients connect as usual.
@@ -1341,6 +1469,10 @@ export interface LoadBalancerListeners {
   */
   readonly tls?: boolean | cdktf.IResolvable;
   /**
+  * Proxies in front, such as Cloudflare, which name the client in a header. `allow`, `rate_limit` and the services then see that client. Only for `http`.
+  */
+  readonly trustProxy?: LoadBalancerListenersTrustProxy;
+  /**
   * Passwords by user, for basic authentication. Other clients get 401. Default: no restriction.
   */
   readonly users?: { [key: string]: string };
@@ -1367,6 +1499,7 @@ export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners 
     sticky: cdktf.booleanToTerraform(struct!.sticky),
     strip_authorization: cdktf.booleanToTerraform(struct!.stripAuthorization),
     tls: cdktf.booleanToTerraform(struct!.tls),
+    trust_proxy: loadBalancerListenersTrustProxyToTerraform(struct!.trustProxy),
     users: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.users),
   }
 }
@@ -1468,6 +1601,12 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
       type: "simple",
       storageClassType: "boolean",
     },
+    trust_proxy: {
+      value: loadBalancerListenersTrustProxyToHclTerraform(struct!.trustProxy),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "LoadBalancerListenersTrustProxy",
+    },
     users: {
       value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.users),
       isBlock: false,
@@ -1560,6 +1699,10 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.tls = this._tls;
     }
+    if (this._trustProxy?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.trustProxy = this._trustProxy?.internalValue;
+    }
     if (this._users !== undefined) {
       hasAnyValues = true;
       internalValueResult.users = this._users;
@@ -1586,6 +1729,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._sticky = undefined;
       this._stripAuthorization = undefined;
       this._tls = undefined;
+      this._trustProxy.internalValue = undefined;
       this._users = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
@@ -1610,6 +1754,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._sticky = value.sticky;
       this._stripAuthorization = value.stripAuthorization;
       this._tls = value.tls;
+      this._trustProxy.internalValue = value.trustProxy;
       this._users = value.users;
     }
   }
@@ -1849,6 +1994,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get tlsInput() {
     return this._tls;
+  }
+
+  // trust_proxy - computed: false, optional: true, required: false
+  private _trustProxy = new LoadBalancerListenersTrustProxyOutputReference(this, "trust_proxy");
+  public get trustProxy() {
+    return this._trustProxy;
+  }
+  public putTrustProxy(value: LoadBalancerListenersTrustProxy) {
+    this._trustProxy.internalValue = value;
+  }
+  public resetTrustProxy() {
+    this._trustProxy.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get trustProxyInput() {
+    return this._trustProxy.internalValue;
   }
 
   // users - computed: false, optional: true, required: false
@@ -2278,6 +2439,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._repeatRequests = config.repeatRequests;
     this._retries = config.retries;
     this._serverTimeoutMs = config.serverTimeoutMs;
+    this._servesDomains = config.servesDomains;
     this._stats.internalValue = config.stats;
     this._streamTimeoutMs = config.streamTimeoutMs;
     this._timeouts.internalValue = config.timeouts;
@@ -2645,6 +2807,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._serverTimeoutMs;
   }
 
+  // serves_domains - computed: false, optional: true, required: false
+  private _servesDomains?: boolean | cdktf.IResolvable;
+  public get servesDomains() {
+    return this.getBooleanAttribute('serves_domains');
+  }
+  public set servesDomains(value: boolean | cdktf.IResolvable) {
+    this._servesDomains = value;
+  }
+  public resetServesDomains() {
+    this._servesDomains = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get servesDomainsInput() {
+    return this._servesDomains;
+  }
+
   // stats - computed: false, optional: true, required: false
   private _stats = new LoadBalancerStatsOutputReference(this, "stats");
   public get stats() {
@@ -2726,6 +2904,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       repeat_requests: cdktf.booleanToTerraform(this._repeatRequests),
       retries: cdktf.numberToTerraform(this._retries),
       server_timeout_ms: cdktf.numberToTerraform(this._serverTimeoutMs),
+      serves_domains: cdktf.booleanToTerraform(this._servesDomains),
       stats: loadBalancerStatsToTerraform(this._stats.internalValue),
       stream_timeout_ms: cdktf.numberToTerraform(this._streamTimeoutMs),
       timeouts: loadBalancerTimeoutsToTerraform(this._timeouts.internalValue),
@@ -2865,6 +3044,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      serves_domains: {
+        value: cdktf.booleanToHclTerraform(this._servesDomains),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       stats: {
         value: loadBalancerStatsToHclTerraform(this._stats.internalValue),

@@ -53,6 +53,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly dnsNames?: ServiceDnsNames[] | cdktf.IResolvable;
   /**
+  * Load balancers with `serves_domains` lead the requests for these hosts to the service's first port, and get their certificates.
+  */
+  readonly domains?: string[];
+  /**
   * Environment variables of the process.
   */
   readonly env?: { [key: string]: string };
@@ -196,6 +200,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no label and, unless it is made a variable, on no disk of the node. A changed secret replaces the instances.
   */
   readonly secrets?: { [key: string]: string };
+  /**
+  * Only for the service of a `covey_load_balancer`, which sets it: the instances serve the `domains` of all services.
+  */
+  readonly servesDomains?: ServiceServesDomains;
   /**
   * With `network = "host"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must be outside the node's range. The first is the service's port in DNS.
   */
@@ -5844,6 +5852,199 @@ export class ServiceSecretAccessOutputReference extends cdktf.ComplexObject {
     return this._owner;
   }
 }
+export interface ServiceServesDomains {
+  /**
+  * The authority's ACME directory. Default: Let's Encrypt.
+  */
+  readonly directory?: string;
+  /**
+  * The certificate, as PEM, that signs the certificate of a private authority's directory.
+  */
+  readonly directoryCa?: string;
+  /**
+  * Where the authority may write to.
+  */
+  readonly email?: string;
+  /**
+  * The cluster gets a certificate for each domain.
+  */
+  readonly https?: boolean | cdktf.IResolvable;
+}
+
+export function serviceServesDomainsToTerraform(struct?: ServiceServesDomains | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    directory: cdktf.stringToTerraform(struct!.directory),
+    directory_ca: cdktf.stringToTerraform(struct!.directoryCa),
+    email: cdktf.stringToTerraform(struct!.email),
+    https: cdktf.booleanToTerraform(struct!.https),
+  }
+}
+
+
+export function serviceServesDomainsToHclTerraform(struct?: ServiceServesDomains | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    directory: {
+      value: cdktf.stringToHclTerraform(struct!.directory),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    directory_ca: {
+      value: cdktf.stringToHclTerraform(struct!.directoryCa),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    email: {
+      value: cdktf.stringToHclTerraform(struct!.email),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    https: {
+      value: cdktf.booleanToHclTerraform(struct!.https),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceServesDomainsOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceServesDomains | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._directory !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.directory = this._directory;
+    }
+    if (this._directoryCa !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.directoryCa = this._directoryCa;
+    }
+    if (this._email !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.email = this._email;
+    }
+    if (this._https !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.https = this._https;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceServesDomains | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._directory = undefined;
+      this._directoryCa = undefined;
+      this._email = undefined;
+      this._https = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._directory = value.directory;
+      this._directoryCa = value.directoryCa;
+      this._email = value.email;
+      this._https = value.https;
+    }
+  }
+
+  // directory - computed: false, optional: true, required: false
+  private _directory?: string;
+  public get directory() {
+    return this.getStringAttribute('directory');
+  }
+  public set directory(value: string) {
+    this._directory = value;
+  }
+  public resetDirectory() {
+    this._directory = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get directoryInput() {
+    return this._directory;
+  }
+
+  // directory_ca - computed: false, optional: true, required: false
+  private _directoryCa?: string;
+  public get directoryCa() {
+    return this.getStringAttribute('directory_ca');
+  }
+  public set directoryCa(value: string) {
+    this._directoryCa = value;
+  }
+  public resetDirectoryCa() {
+    this._directoryCa = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get directoryCaInput() {
+    return this._directoryCa;
+  }
+
+  // email - computed: false, optional: true, required: false
+  private _email?: string;
+  public get email() {
+    return this.getStringAttribute('email');
+  }
+  public set email(value: string) {
+    this._email = value;
+  }
+  public resetEmail() {
+    this._email = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get emailInput() {
+    return this._email;
+  }
+
+  // https - computed: true, optional: true, required: false
+  private _https?: boolean | cdktf.IResolvable;
+  public get https() {
+    return this.getBooleanAttribute('https');
+  }
+  public set https(value: boolean | cdktf.IResolvable) {
+    this._https = value;
+  }
+  public resetHttps() {
+    this._https = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get httpsInput() {
+    return this._https;
+  }
+}
 export interface ServiceSystem {
   /**
   * The name that its data contains. The plan refuses to change it.
@@ -6788,6 +6989,7 @@ export class Service extends cdktf.TerraformResource {
     this._container.internalValue = config.container;
     this._cpus = config.cpus;
     this._dnsNames.internalValue = config.dnsNames;
+    this._domains = config.domains;
     this._env = config.env;
     this._everywhere = config.everywhere;
     this._exclusive = config.exclusive;
@@ -6824,6 +7026,7 @@ export class Service extends cdktf.TerraformResource {
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
+    this._servesDomains.internalValue = config.servesDomains;
     this._sharedPorts = config.sharedPorts;
     this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
@@ -7008,6 +7211,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get dnsNamesInput() {
     return this._dnsNames.internalValue;
+  }
+
+  // domains - computed: false, optional: true, required: false
+  private _domains?: string[];
+  public get domains() {
+    return this.getListAttribute('domains');
+  }
+  public set domains(value: string[]) {
+    this._domains = value;
+  }
+  public resetDomains() {
+    this._domains = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get domainsInput() {
+    return this._domains;
   }
 
   // effect - computed: true, optional: false, required: false
@@ -7595,6 +7814,22 @@ export class Service extends cdktf.TerraformResource {
     return this._secrets;
   }
 
+  // serves_domains - computed: false, optional: true, required: false
+  private _servesDomains = new ServiceServesDomainsOutputReference(this, "serves_domains");
+  public get servesDomains() {
+    return this._servesDomains;
+  }
+  public putServesDomains(value: ServiceServesDomains) {
+    this._servesDomains.internalValue = value;
+  }
+  public resetServesDomains() {
+    this._servesDomains.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get servesDomainsInput() {
+    return this._servesDomains.internalValue;
+  }
+
   // shared_ports - computed: false, optional: true, required: false
   private _sharedPorts?: number[];
   public get sharedPorts() {
@@ -7729,6 +7964,7 @@ export class Service extends cdktf.TerraformResource {
       container: serviceContainerToTerraform(this._container.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
       dns_names: cdktf.listMapper(serviceDnsNamesToTerraform, false)(this._dnsNames.internalValue),
+      domains: cdktf.listMapper(cdktf.stringToTerraform, false)(this._domains),
       env: cdktf.hashMapper(cdktf.stringToTerraform)(this._env),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       exclusive: cdktf.booleanToTerraform(this._exclusive),
@@ -7765,6 +8001,7 @@ export class Service extends cdktf.TerraformResource {
       secret_access: serviceSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
+      serves_domains: serviceServesDomainsToTerraform(this._servesDomains.internalValue),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
       system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
@@ -7842,6 +8079,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceDnsNamesList",
+      },
+      domains: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._domains),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       env: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._env),
@@ -8058,6 +8301,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "map",
         storageClassType: "stringMap",
+      },
+      serves_domains: {
+        value: serviceServesDomainsToHclTerraform(this._servesDomains.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceServesDomains",
       },
       shared_ports: {
         value: cdktf.listMapperHcl(cdktf.numberToHclTerraform, false)(this._sharedPorts),
