@@ -11,6 +11,7 @@ import { awaitCalm } from "./calm";
 import { formatComparison, inTurns } from "./comparison";
 import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
+import { runDomainsBench } from "./domains";
 import { benchIn, cloneOf } from "./earlier";
 import { runEditBench } from "./edit/edit";
 import { runElectionBench } from "./election";
@@ -174,6 +175,12 @@ const benches: readonly Bench[] = [
       "a lab of three hosts: a task's start and a link's throughput on the cluster network, beside the bridge",
     defaultRounds: 20,
     run: runNetworkBench,
+  },
+  {
+    name: "domains",
+    about: "a lab of three hosts with 200 domains: a new domain's first answer by HTTPS",
+    defaultRounds: 20,
+    run: runDomainsBench,
   },
   {
     name: "edit",
