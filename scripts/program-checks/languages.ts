@@ -5,7 +5,7 @@ import { errorMessage } from "../../agent/src/model/error-message";
 import { attempt } from "../command";
 import { repository } from "../paths";
 import { classPathFor } from "./java-libraries";
-import { fromCondaForge, fromDebian } from "./tools";
+import { fromCondaForge, fromDebian, shellCheck } from "./tools";
 
 interface Command {
   readonly program: string;
@@ -18,7 +18,7 @@ type Commands = (files: readonly string[]) => Promise<readonly Command[]>;
 
 const commandsByExtension: Readonly<Record<string, Commands>> = {
   ".sh": async (files) => {
-    const program = await fromCondaForge("shellcheck", "0.11.0");
+    const program = await shellCheck();
     return [{ program, args: ["-x", "--source-path=SCRIPTDIR", "--format=gcc", ...files] }];
   },
   ".zsh": async (files) => {

@@ -11,7 +11,11 @@ import { say } from "../setup-steps/say";
  * Returns the path of a linter that is a single file. The version is pinned, because each release
  * has new rules. A machine without micromamba uses the version on its PATH.
  */
-export async function fromCondaForge(name: string, version: string): Promise<string> {
+export async function fromCondaForge(
+  name: string,
+  version: string,
+  condaPackage = name,
+): Promise<string> {
   const cached = join(cacheDir, `bin/${name}-${version}`);
   if (existsSync(cached)) return cached;
   if (findProgram("micromamba") === undefined) {
@@ -24,12 +28,16 @@ export async function fromCondaForge(name: string, version: string): Promise<str
   say(`fetching ${name} ${version} (conda-forge's build) into ${dirname(cached)}`);
   await inScratch(name, async (scratch) => {
     const prefix = join(scratch, name);
-    const packages = [`${name}=${version}`];
+    const packages = [`${condaPackage}=${version}`];
     await installFromCondaForge({ packages, prefix, scratch, options: ["--no-deps"] });
     mkdirSync(dirname(cached), { recursive: true });
     renameSync(join(prefix, "bin", name), cached);
   });
   return cached;
+}
+
+export function shellCheck(): Promise<string> {
+  return fromCondaForge("shellcheck", "0.11.0");
 }
 
 /** Returns the path of a program or file, after it has installed the package if that is missing. */

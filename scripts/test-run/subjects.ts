@@ -30,6 +30,13 @@ export const subjects: readonly Subject[] = [
     tests: "one-offs",
   },
   {
+    sources: [
+      ...agent("cli/init/"),
+      ...below("constructs", "existing-cluster.ts secret-variable.ts"),
+    ],
+    tests: "pipeline",
+  },
+  {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests:
       "voters all-voters recover keys names paused-master steady-master lab lab-faults chaos dead-server",

@@ -106,8 +106,25 @@ export class NewUser {
   }
 
   tries(program: string, ...args: readonly string[]): Promise<CommandResult> {
+    return this.attempt(program, args, {});
+  }
+
+  /** Runs lines of bash with further variables, up to the first that fails. */
+  script(lines: string, env: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
+    return this.attempt("bash", ["-ec", lines], env);
+  }
+
+  private attempt(
+    program: string,
+    args: readonly string[],
+    more: NodeJS.ProcessEnv,
+  ): Promise<CommandResult> {
     const { commandWithinMs = 900_000 } = this.options;
-    const options = { cwd: this.folder, env: this.env, deadlineMs: commandWithinMs };
+    const options = {
+      cwd: this.folder,
+      env: { ...this.env, ...more },
+      deadlineMs: commandWithinMs,
+    };
     return attempt(program, args, options);
   }
 
