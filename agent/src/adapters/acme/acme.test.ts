@@ -56,6 +56,21 @@ describe("an order", () => {
     await expect(order()).rejects.toMatchObject({ retryAfterMs: 3_600_000 });
   });
 
+  it("is placed again after an internal error of the authority", async () => {
+    server.intercept = (path) =>
+      path === "new-order" && timesAsked(path) === 1
+        ? problem(500, "serverInternal", "oops")
+        : undefined;
+    await expect(order()).resolves.toHaveProperty("chain");
+  });
+
+  it("leaves a lasting internal error to the master, after four attempts", async () => {
+    server.intercept = (path) =>
+      path === "new-order" ? problem(500, "serverInternal", "oops") : undefined;
+    await expect(order()).rejects.toThrow("refuses: oops");
+    expect(timesAsked("new-order")).toBe(4);
+  });
+
   it.each([30, 300])("that is refused in %d words keeps the link to the way out", async (words) => {
     const link = `https://portal.example.org/unpause?jwt=${"x".repeat(600)}`;
     const detail = `${"paused ".repeat(words)}Please visit: ${link}`;

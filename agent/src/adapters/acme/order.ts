@@ -10,7 +10,7 @@ import {
   type IssuedCertificate,
 } from "../../ports/authority";
 import { ControlError } from "../../ports/control";
-import { Exchange, hostOf } from "./exchange";
+import { Exchange, hostOf, retryAfterMs } from "./exchange";
 import { objectionSentence, objectionsOf, refusalOf } from "./refusal";
 import { renewalInfoOf } from "./renewal-info";
 
@@ -18,6 +18,8 @@ type Library = typeof acmeClient;
 
 /** How often the authority is asked how far it is: for five minutes altogether. */
 const polls = { backoffMin: 500, backoffMax: 5000, backoffAttempts: 62 } as const;
+/** How often an order is placed again after an internal error of the authority. */
+const placeAgain = { firstMs: 200, maxMs: 2000, most: 3 } as const;
 /** The longest common name that X.509 allows (RFC 5280, A.1). */
 const commonNameMost = 64;
 
@@ -120,16 +122,36 @@ async function newOrder(
   const identifiers = domains.map((value) => ({ type: "dns", value }));
   const old =
     replaces === undefined ? undefined : await renewalInfoOf(exchange, directory, replaces);
-  const order = await client
-    .createOrder({ identifiers, ...(old && { replaces: old.id }) })
-    .catch((error: unknown) => {
-      // Another order may replace that certificate already, or another account may own it.
-      const status = exchange.refusal?.status ?? Infinity;
-      if (!old || status >= 429) throw error;
-      return client.createOrder({ identifiers });
-    });
+  const wanted = { identifiers, ...(old && { replaces: old.id }) };
+  const order = await createOrder(client, wanted, exchange).catch((error: unknown) => {
+    // Another order may replace that certificate already, or another account may own it.
+    const status = exchange.refusal?.status ?? Infinity;
+    if (!old || status >= 429) throw error;
+    return createOrder(client, { identifiers }, exchange);
+  });
   await placed(order.url);
   return order;
+}
+
+/**
+ * Each domain has its own order, so an account may place several at once. Caddy's authority can then
+ * answer one with 500. The master's pause of a minute would outlast the deploy that waits for it.
+ */
+async function createOrder(
+  client: Client,
+  wanted: Parameters<Client["createOrder"]>[0],
+  exchange: Exchange,
+): Promise<Order> {
+  for (let failures = 0; ; failures++) {
+    try {
+      return await client.createOrder(wanted);
+    } catch (error) {
+      const { refusal } = exchange;
+      const isPassing = refusal?.status === 500 && retryAfterMs(refusal, Date.now()) === undefined;
+      if (!isPassing || failures === placeAgain.most) throw error;
+      await sleep(backOffMs(placeAgain, failures));
+    }
+  }
 }
 
 /** Lets the authority ask each domain, and waits for its verdict. */
