@@ -130,6 +130,17 @@ export const subjects: readonly Subject[] = [
     tests: "stages",
   },
   {
+    sources: [
+      ...agent(
+        "frameworks/domains/ frameworks/certificates/ node/routes/ adapters/haproxy/ wiring/parts/routes.ts",
+      ),
+      ...provider("resources/load-balancer/ resources/owners/ resources/service/domains.ts"),
+      ...below("constructs", "scope domains.ts"),
+      "test/e2e/many-apps/",
+    ],
+    tests: "many-apps",
+  },
+  {
     sources: agent("cli/power/ frameworks/maintenance/"),
     tests: "reboot-shop reboot-ssh ceph-small",
   },

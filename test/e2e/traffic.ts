@@ -13,6 +13,8 @@ export interface Asked {
   readonly host: string;
   readonly port: number;
   readonly path?: string;
+  /** @default GET */
+  readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly agent?: Agent;
   /** By HTTPS, to this name, trusting these certificates. */
@@ -22,10 +24,11 @@ export interface Asked {
 /**
  * Sends one request. Rejects if the connection is refused or ends before the answer is complete.
  */
-export function ask({ host, port, path = "/", headers = {}, agent, tls }: Asked): Promise<Answer> {
+export function ask(asked: Asked): Promise<Answer> {
+  const { host, port, path = "/", method, headers = {}, agent, tls } = asked;
   return new Promise((resolve, reject) => {
     const sent = (tls ? tlsRequest : request)(
-      { host, port, path, headers, agent: agent ?? false, timeout: 20_000, ...tls },
+      { host, port, path, method, headers, agent: agent ?? false, timeout: 20_000, ...tls },
       (answer) => void collect(answer).then(resolve, reject),
     );
     sent.on("error", reject).on("timeout", () => sent.destroy(new Error("no answer in 20 s")));
@@ -56,7 +59,11 @@ export class Traffic {
   private readonly clients: Promise<void>[];
   private going = true;
 
-  constructor(private readonly asked: Asked) {
+  /** @param pauseMs leaves processor time to the servers, which run on the same machine */
+  constructor(
+    private readonly asked: Asked,
+    private readonly pauseMs = 2,
+  ) {
     this.kept = new (asked.tls ? TlsAgent : Agent)({ keepAlive: true });
     const each = [this.kept, this.kept, undefined, undefined];
     this.clients = each.map((agent) => this.client(agent));
@@ -88,8 +95,7 @@ export class Traffic {
         if (error instanceof AnswerCutOff) this.cutOff++;
         else this.failures.push(`${agent ? "kept" : "new"}: ${String(error)}`);
       }
-      // Leaves processor time to the servers, which run on the same machine.
-      await sleep(2);
+      await sleep(this.pauseMs);
     }
   }
 }

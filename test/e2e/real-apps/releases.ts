@@ -19,13 +19,15 @@ const besideWagtail = [
   "whitenoise==6.9.0",
 ];
 
+async function downloadWheels(packages: readonly string[], folder: string): Promise<void> {
+  const forDebian = ["--python-version", "3.11", "--only-binary", ":all:"];
+  const words = ["-m", "pip", "download", "--dest", folder, ...forDebian, ...packages];
+  await run("python3", words, patiently);
+}
+
 const downloads = {
-  async wagtail(version: string, folder: string): Promise<void> {
-    const forDebian = ["--python-version", "3.11", "--only-binary", ":all:"];
-    const packages = [`wagtail==${version}`, ...besideWagtail];
-    const words = ["-m", "pip", "download", "--dest", folder, ...forDebian, ...packages];
-    await run("python3", words, patiently);
-  },
+  wagtail: (version: string, folder: string): Promise<void> =>
+    downloadWheels([`wagtail==${version}`, ...besideWagtail], folder),
 
   async unleash(version: string, folder: string): Promise<void> {
     const options = ["--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund"];
@@ -40,13 +42,23 @@ const downloads = {
  * Returns a folder of the cache with the release's packages. They are downloaded outside the build,
  * because a container lacks this machine's settings for mirrors.
  */
-export async function ensurePackages({ app, version }: Release): Promise<string> {
-  const kept = join(cacheDir, `${app}-${version}`);
+export function ensurePackages({ app, version }: Release): Promise<string> {
+  return cached(`${app}-${version}`, (folder) => downloads[app](version, folder));
+}
+
+/** The same for further packages of PyPI, each as `NAME==VERSION`. */
+export function ensureWheels(packages: readonly string[]): Promise<string> {
+  const name = packages.join("_").replaceAll("==", "-");
+  return cached(name, (folder) => downloadWheels(packages, folder));
+}
+
+async function cached(name: string, download: (folder: string) => Promise<void>): Promise<string> {
+  const kept = join(cacheDir, name);
   if (!existsSync(kept))
-    await inScratch(app, async (scratch) => {
+    await inScratch(name, async (scratch) => {
       const folder = join(scratch, "packages");
       mkdirSync(folder);
-      await downloads[app](version, folder);
+      await download(folder);
       // Another test may have made it meanwhile.
       if (!existsSync(kept)) renameSync(folder, kept);
     });

@@ -1,0 +1,16 @@
+import { ExistingCluster, Health, Image } from "@covey/constructs";
+import { App, TerraformStack } from "cdktf";
+
+const stage = process.env["STAGE"] ?? "";
+const domain = process.env["DOMAIN"] ?? "";
+
+const app = new App();
+const cluster = new ExistingCluster(new TerraformStack(app, stage), "acme", { network: true });
+cluster.scope(stage).addService("web", {
+  image: Image.build("./app", { args: { STAGE: stage } }),
+  memory: "32MiB",
+  port: 80,
+  health: Health.http("/"),
+  domains: [domain],
+});
+app.synth();
