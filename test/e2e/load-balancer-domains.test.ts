@@ -33,7 +33,10 @@ const guarded = [
   },
 ];
 const rules = [
+  { host: null, path_prefix: "/first", service: "api" },
+  { host: null, path_prefix: "/limited", service: "api", rate_limit: { requests: 99, per_ms: 1000 } },
   { host: "shop.test", path_prefix: "/api", service: "api" },
+  { host: "office.test", path_prefix: null, service: "api", allow: ["203.0.113.7"] },
   { host: "*.staging.test", path_prefix: null, service: "api", users: { ops: "secret" } },
   { host: null, path_prefix: "/any", service: "api" },
 ];
@@ -178,6 +181,16 @@ describe("domains", () => {
     expect((await ask(staging)).status).toBe(401);
     const headers = { ...staging.headers, authorization: `Basic ${btoa("ops:secret")}` };
     expect(parseInt((await ask({ ...staging, headers })).text)).toBe(servers.shop);
+  });
+
+  it("keep the guards of a rule although an earlier rule matches and yields", async () => {
+    await give(route("blog", "office.test"));
+    for (const path of ["/first", "/limited"]) {
+      expect((await ask(at("a.staging.test", path))).status).toBe(401);
+      const office = { ...at("shop.test", path), headers: { host: "office.test" } };
+      expect((await ask(office)).status).toBe(403);
+      expect(await portOf("shop.test", path)).toBe(servers.shop);
+    }
   });
 
   it("come, get a new certificate, move and go up to the limit, and no request fails", async () => {

@@ -112,16 +112,17 @@ function headLines({ port, kind, listener }: Frontend, bind: string): string[] {
 function servingLines(listener: Listener, balancing: Balancing): string[] {
   const { name, https } = balancing;
   const { mode, service, rules, gzip } = listener;
+  const servesDomains = domainListeners(balancing).includes(listener);
   return [
     ...trustLines(listener),
-    ...matchLines(rules ?? []),
-    ...guardLines(listener, name),
+    ...matchLines(rules ?? [], servesDomains),
+    ...guardLines(listener, name, servesDomains),
     ...(mode === "http" ? [...forwardedForLines, ...frontendStreamLines(balancing)] : []),
     ...(https && mode === "http"
       ? ["  http-request set-header x-forwarded-proto %[ssl_fc,iif(https,http)]"]
       : []),
     ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
-    ...routeLines(listener, domainListeners(balancing).includes(listener)),
+    ...routeLines(listener, servesDomains),
     `  default_backend ${service === null ? noRule : backendName(listener, { service })}`,
   ];
 }

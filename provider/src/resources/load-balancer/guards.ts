@@ -11,8 +11,17 @@ interface Scope {
   readonly guards: Guards;
 }
 
-export function isGuarded({ allow, users, rate_limit: limit }: Guards): boolean {
-  return Boolean(allow ?? users ?? limit);
+export function guardsOf(guards: Guards): (keyof Guards)[] {
+  return (["allow", "rate_limit", "users"] as const).filter((guard) => guards[guard]);
+}
+
+export function isGuarded(guards: Guards): boolean {
+  return guardsOf(guards).length > 0;
+}
+
+/** The variable with the number of the rule from which a request gets this guard. */
+export function guardingRule(guard: keyof Guards, servesDomains: boolean): string {
+  return servesDomains ? `txn.${guard}_rule` : "txn.rule";
 }
 
 function scopesOf(listener: Listener): [Scope, ...Scope[]] {
@@ -25,24 +34,24 @@ function scopesOf(listener: Listener): [Scope, ...Scope[]] {
 }
 
 /**
- * The lines that refuse requests. `txn.rule` holds the number of the rule that matched. The limit
- * comes before the login, so that it also slows down whoever guesses passwords.
+ * The lines that refuse requests. The limit comes before the login, so that it also slows down
+ * whoever guesses passwords.
  */
-export function guardLines(listener: Listener, realm: string): string[] {
+export function guardLines(listener: Listener, realm: string, servesDomains: boolean): string[] {
   if (listener.mode === "tcp")
     return listener.allow
       ? [...addressLines("allowed", listener.allow), "  tcp-request session reject if !allowed"]
       : [];
   return [
-    ...linesOf(listener, "allow", (allow, name, applies) => [
+    ...linesOf(listener, "allow", servesDomains, (allow, name, applies) => [
       ...addressLines(`${name}-allowed`, allow),
       `  http-request deny deny_status 403 if ${applies} !${name}-allowed`,
     ]),
-    ...linesOf(listener, "rate_limit", ({ requests, per_ms: perMs }, name, applies) => [
+    ...linesOf(listener, "rate_limit", servesDomains, ({ requests, per_ms: perMs }, name, applies) => [
       `  http-request track-sc0 src table ${name}-rate if ${applies}`,
       `  http-request deny deny_status 429 content-type text/plain string "too many requests" hdr retry-after ${Math.ceil(perMs / 1000)} if ${applies} { sc_http_req_rate(0) gt ${requests} }`,
     ]),
-    ...linesOf(listener, "users", (_, name, applies) => [
+    ...linesOf(listener, "users", servesDomains, (_, name, applies) => [
       `  http-request auth realm ${realm} if ${applies} !{ http_auth(${name}) }`,
       ...(listener.strip_authorization
         ? [`  http-request del-header authorization if ${applies}`]
@@ -55,13 +64,14 @@ export function guardLines(listener: Listener, realm: string): string[] {
 function linesOf<K extends keyof Guards>(
   listener: Listener,
   guard: K,
+  servesDomains: boolean,
   lines: (setting: NonNullable<Guards[K]>, scope: string, applies: string) => string[],
 ): string[] {
   const [whole, ...rules] = scopesOf(listener);
   const usual = whole.guards[guard];
   const ofRules = rules.flatMap(({ name, guards: { [guard]: setting } }, index) => {
     if (!setting) return [];
-    const matched = `var(txn.rule) -m int ${index}`;
+    const matched = `var(${guardingRule(guard, servesDomains)}) -m int ${index}`;
     const exempt = usual ? [`  acl own-${guard} ${matched}`] : [];
     return [...exempt, ...lines(setting, name, `{ ${matched} }`)];
   });

@@ -3,33 +3,55 @@ import { backendName } from "./backends";
 import type { Listener, Rule } from "./balancing";
 import { requestedHost, word } from "./config-words";
 import { isRouted, lookUpLines, routedLine } from "./domains";
-import { isGuarded } from "./guards";
+import { guardingRule, guardsOf, isGuarded } from "./guards";
 
-/** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the first that matches. */
-export function matchLines(rules: readonly Rule[]): string[] {
-  const acls = rules.flatMap((rule, index) => [
-    ...hostPatterns(rule).map((pattern) => `  acl rule-${index}-host ${pattern}`),
-    ...pathPatterns(rule).map((pattern) => `  acl rule-${index}-path ${pattern}`),
-  ]);
+/** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the one that takes the request. */
+export function matchLines(rules: readonly Rule[], servesDomains: boolean): string[] {
+  const acls = [
+    ...(servesDomains ? lookUpLines : []),
+    ...rules.flatMap((rule, index) => [
+      ...hostPatterns(rule).map((pattern) => `  acl rule-${index}-host ${pattern}`),
+      ...pathPatterns(rule).map((pattern) => `  acl rule-${index}-path ${pattern}`),
+    ]),
+  ];
   const guarded = rules.filter(isGuarded);
   if (guarded.length === 0) return acls;
   return [
     ...acls,
     ...(guarded.some(({ path_prefix: path }) => path !== null) ? decodedPathLines : []),
-    ...rules.map(
-      (rule, index) =>
-        `  http-request set-var(txn.rule,ifnotset) int(${index}) if ${condition(rule, index)}`,
-    ),
+    ...rules.flatMap((rule, index) => [
+      ...(servesDomains ? guardingLines(rule, index) : []),
+      `  http-request set-var(txn.rule,ifnotset) int(${index}) if ${takes(rule, index, servesDomains)}`,
+    ]),
   ];
 }
 
-/** A rule takes requests from a service's domain only if it names that very host. */
+/**
+ * A request for a service's domain may match several rules before one takes it, or none does. Each
+ * guard comes from the rule that takes it, or else from the first of those that has this guard.
+ */
+function guardingLines(rule: Rule, index: number): string[] {
+  return guardsOf(rule).map(
+    (guard) =>
+      `  http-request set-var(${guardingRule(guard, true)}${yields(rule) ? ",ifnotset" : ""}) int(${index}) if ${condition(rule, index)} !{ var(txn.rule) -m found }`,
+  );
+}
+
 export function routeLines(listener: Listener, servesDomains: boolean): string[] {
-  const ofRules = (listener.rules ?? []).map((rule, index) => {
-    const yields = servesDomains && (rule.host === null || rule.host.startsWith("*."));
-    return `  use_backend ${backendName(listener, rule)} if ${condition(rule, index)}${yields ? ` !${isRouted}` : ""}`;
-  });
-  return servesDomains ? [...lookUpLines, ...ofRules, routedLine] : ofRules;
+  const ofRules = (listener.rules ?? []).map(
+    (rule, index) =>
+      `  use_backend ${backendName(listener, rule)} if ${takes(rule, index, servesDomains)}`,
+  );
+  return servesDomains ? [...ofRules, routedLine] : ofRules;
+}
+
+/** A rule takes requests from a service's domain only if it names that very host. */
+function yields({ host }: Rule): boolean {
+  return host === null || host.startsWith("*.");
+}
+
+function takes(rule: Rule, index: number, servesDomains: boolean): string {
+  return `${condition(rule, index)}${servesDomains && yields(rule) ? ` !${isRouted}` : ""}`;
 }
 
 /**
