@@ -34,7 +34,12 @@ const guarded = [
 ];
 const rules = [
   { host: null, path_prefix: "/first", service: "api" },
-  { host: null, path_prefix: "/limited", service: "api", rate_limit: { requests: 99, per_ms: 1000 } },
+  {
+    host: null,
+    path_prefix: "/limited",
+    service: "api",
+    rate_limit: { requests: 99, per_ms: 1000 },
+  },
   { host: "shop.test", path_prefix: "/api", service: "api" },
   { host: "office.test", path_prefix: null, service: "api", allow: ["203.0.113.7"] },
   { host: "*.staging.test", path_prefix: null, service: "api", users: { ops: "secret" } },
@@ -45,7 +50,7 @@ const balancing: Balancing = {
   cpus: 1,
   address: "node",
   listeners: [
-    { ...usual, port: ports.secure, rules, sticky: true },
+    { ...usual, port: ports.secure, rules, sticky: true, trust_proxy: trusted },
     { ...usual, port: ports.private, service: "api", rules: guarded, trust_proxy: trusted },
     {
       ...usual,
@@ -70,6 +75,7 @@ const balancing: Balancing = {
 const holding = new EventEmitter();
 const serve: RequestListener = ({ url, headers, socket }, answer) => {
   if (url === "/hold") holding.emit("held", answer);
+  else if (url === "/protocol") answer.end(`used ${String(headers["x-forwarded-proto"])}.`);
   else
     answer.end(
       `${socket.localPort} ${String(headers["x-forwarded-for"])} ${String(headers["cf-connecting-ip"])}`,
@@ -193,6 +199,11 @@ describe("domains", () => {
     }
   });
 
+  it("answer the authority by HTTPS too, to which a proxy may redirect it", async () => {
+    const { text } = await ask(at("a.staging.test", "/.well-known/acme-challenge/token"));
+    expect(text).toBe("token.thumbprint");
+  });
+
   it("come, get a new certificate, move and go up to the limit, and no request fails", async () => {
     await give(route("blog", "blog.test"));
     expect((await ask(at("blog.test"))).headers["set-cookie"]).toHaveLength(1);
@@ -269,6 +280,21 @@ describe("trustProxy", () => {
     const office = await curl(ports.private, from, "/office", ...headers);
     expect(office.split(" ")[1]).toBe(client === "203.0.113.7" ? "200" : "403");
   });
+
+  it.each([
+    [proxy, ports.plain, "https", "used https."],
+    [proxy, ports.plain, "http", " 308 "],
+    [stranger, ports.plain, "https", " 308 "],
+    [proxy, ports.private, "HTTPS", "used https."],
+    [proxy, ports.private, "gopher", "used http."],
+    [stranger, ports.private, "https", "used http."],
+  ])(
+    "from %s to port %i with X-Forwarded-Proto %s, the answer has '%s'",
+    async (from, port, sent, answer) => {
+      const headers = ["Host: shop.test", `X-Forwarded-Proto: ${sent}`];
+      expect(await curl(port, from, "/protocol", ...headers)).toContain(answer);
+    },
+  );
 
   it("limits each client by itself, also if the proxy sends them on one connection", async () => {
     const url = `http://${address}:${ports.private}/once`;

@@ -17,8 +17,13 @@ export function domainListeners({ serves_domains, listeners, https }: Serving): 
 /** An ACL, which holds for the requests to a domain of a service. */
 export const isRouted = "routed";
 
+const route = `${requestedHost},map_str(${folder}/${hosts})`;
+
+/** As `isRouted`, for lines that come before `lookUpLines`. */
+export const hasRoute = `{ ${route} -m found }`;
+
 export const lookUpLines = [
-  `  http-request set-var(txn.route) ${requestedHost},map_str(${folder}/${hosts})`,
+  `  http-request set-var(txn.route) ${route}`,
   `  acl ${isRouted} var(txn.route) -m found`,
 ];
 

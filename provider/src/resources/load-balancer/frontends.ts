@@ -1,13 +1,13 @@
 import { balancerStatus, routeNames } from "@covey/agent/contract";
 import { backendName } from "./backends";
 import { statusPath, statusPort, variables } from "./balancing";
-import type { Balancing, Listener, Stats } from "./balancing";
+import type { Balancing, Https, Listener, Stats } from "./balancing";
 import { addressLines } from "./config-words";
-import { domainListeners } from "./domains";
+import { domainListeners, hasRoute } from "./domains";
 import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
-import { trustLines } from "./trust-proxy";
+import { protocolLines, trustLines, usedHttps } from "./trust-proxy";
 import { matchLines, routeLines } from "./rules";
 import { frontendStreamLines } from "./streams";
 import { challengeLine, redirectLine, tlsSection, withCertificate } from "./tls";
@@ -69,25 +69,51 @@ const figuresSection = [
 ];
 
 function frontendSection(balancing: Balancing, frontend: Frontend, host: string): string[] {
-  const { https, name } = balancing;
+  const { https } = balancing;
   const { port, listener, kind } = frontend;
   const bind = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
   const serving = servingLines(listener, balancing);
-  if (!https) return [...headLines(frontend, bind), ...serving];
+  const trust = trustLines(listener);
+  if (!https) return [...headLines(frontend, bind), ...trust, ...serving];
   const servesDomains = domainListeners(balancing).includes(listener);
+  const first = [
+    ...(isChallenged(https, frontend, servesDomains) ? [challengeLine] : []),
+    ...trust,
+  ];
   if (kind === "tls")
     return tlsSection(https, listener, servesDomains, (options) => [
       ...headLines(frontend, `${bind} ${options}`),
+      ...first,
       ...serving,
     ]);
-  const isAsked = (https.domains !== null || servesDomains) && port === https.http_port;
-  const head = [...headLines(frontend, bind), ...(isAsked ? [challengeLine] : [])];
-  if (kind === "plain") return [...head, ...serving];
-  if (servesDomains && !https.domains) return [...head, redirectLine(https)];
+  const rest = kind === "plain" ? serving : redirectLines(https, frontend, balancing);
+  return [...headLines(frontend, bind), ...first, ...rest];
+}
+
+/** A proxy in front may redirect the authority to HTTPS, and the authority follows. */
+function isChallenged(https: Https, { port, listener }: Frontend, servesDomains: boolean): boolean {
+  if (https.domains === null && !servesDomains) return false;
+  const mayHaveProxy = servesDomains || Boolean(listener.trust_proxy);
+  return port === https.http_port || (port === https.port && mayHaveProxy);
+}
+
+function redirectLines(https: Https, { port, listener }: Frontend, balancing: Balancing): string[] {
+  const { name } = balancing;
+  const servesDomains = domainListeners(balancing).includes(listener);
+  const serving = servingLines(listener, balancing);
+  // A client that has used HTTPS as far as a proxy would be redirected for ever.
+  const [isPlain, proxied] = listener.trust_proxy ? [[`!${usedHttps}`], serving] : [[], []];
+  const only = (line: string, ...more: string[]): string =>
+    more.length + isPlain.length > 0 ? [line, "if", ...more, ...isPlain].join(" ") : line;
+  const redirect = [only(redirectLine(https)), ...proxied];
+  if (servesDomains && !https.domains) return redirect;
   const none = `load balancer '${name}' has no certificate yet: see 'covey why ${name}'`;
-  // A site that has served plain HTTP stays up until its first certificate is there.
-  const meanwhile = listener.port === port ? serving : [answerLine(503, none)];
-  return [...head, ...withCertificate(https, [redirectLine(https)], meanwhile)];
+  return withCertificate(https, redirect, [
+    // The domains of services have certificates of their own.
+    ...(servesDomains ? [only(redirectLine(https), hasRoute)] : []),
+    // A site that has served plain HTTP stays up until its first certificate is there.
+    ...(listener.port === port ? serving : [only(answerLine(503, none)), ...proxied]),
+  ]);
 }
 
 function headLines({ port, kind, listener }: Frontend, bind: string): string[] {
@@ -114,13 +140,10 @@ function servingLines(listener: Listener, balancing: Balancing): string[] {
   const { mode, service, rules, gzip } = listener;
   const servesDomains = domainListeners(balancing).includes(listener);
   return [
-    ...trustLines(listener),
     ...matchLines(rules ?? [], servesDomains),
     ...guardLines(listener, name, servesDomains),
     ...(mode === "http" ? [...forwardedForLines, ...frontendStreamLines(balancing)] : []),
-    ...(https && mode === "http"
-      ? ["  http-request set-header x-forwarded-proto %[ssl_fc,iif(https,http)]"]
-      : []),
+    ...(mode === "http" ? protocolLines(listener, Boolean(https)) : []),
     ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
     ...routeLines(listener, servesDomains),
     `  default_backend ${service === null ? noRule : backendName(listener, { service })}`,

@@ -47,10 +47,15 @@ export function guardLines(listener: Listener, realm: string, servesDomains: boo
       ...addressLines(`${name}-allowed`, allow),
       `  http-request deny deny_status 403 if ${applies} !${name}-allowed`,
     ]),
-    ...linesOf(listener, "rate_limit", servesDomains, ({ requests, per_ms: perMs }, name, applies) => [
-      `  http-request track-sc0 src table ${name}-rate if ${applies}`,
-      `  http-request deny deny_status 429 content-type text/plain string "too many requests" hdr retry-after ${Math.ceil(perMs / 1000)} if ${applies} { sc_http_req_rate(0) gt ${requests} }`,
-    ]),
+    ...linesOf(
+      listener,
+      "rate_limit",
+      servesDomains,
+      ({ requests, per_ms: perMs }, name, applies) => [
+        `  http-request track-sc0 src table ${name}-rate if ${applies}`,
+        `  http-request deny deny_status 429 content-type text/plain string "too many requests" hdr retry-after ${Math.ceil(perMs / 1000)} if ${applies} { sc_http_req_rate(0) gt ${requests} }`,
+      ],
+    ),
     ...linesOf(listener, "users", servesDomains, (_, name, applies) => [
       `  http-request auth realm ${realm} if ${applies} !{ http_auth(${name}) }`,
       ...(listener.strip_authorization

@@ -191,3 +191,12 @@ describe("the configuration of HAProxy", () => {
     expect(section(text, "backend web.http.roundrobin").join()).not.toContain("consul check");
   });
 });
+
+describe("a load balancer that serves domains, while its own have no certificate", () => {
+  it.each([80, 443])("redirects those of services to HTTPS, with a listener on %i", (port) => {
+    const https = { port: 443, http_port: 80, domains: ["own.example.org"], certificates: null };
+    const text = config({ listeners: [listener({ port })], https, serves_domains: true });
+    const lines = section(text, "frontend port-80");
+    expect(lines[lines.indexOf(".else") + 1]).toMatch(/^http-request redirect .* if .*hosts\.map/);
+  });
+});

@@ -1,9 +1,20 @@
-/** Takes the client's address from the header of a trusted proxy. */
+/** Takes the client's address and protocol from the headers of a trusted proxy. */
 import type { Listener } from "./balancing";
 import { addressLines } from "./config-words";
 
 /** HAProxy cannot loop, so it looks behind at most this many proxies. */
 const hops = [1, 2, 3, 4];
+
+const protocolHeader = "x-forwarded-proto";
+
+/** A condition: the client has used HTTPS, at least as far as a trusted proxy. */
+export const usedHttps = "{ var(txn.protocol) -m str https }";
+
+/** Tells the service whether the client has used HTTPS. */
+export function protocolLines({ trust_proxy: trusted }: Listener, hasHttps: boolean): string[] {
+  if (trusted) return [`  http-request set-header ${protocolHeader} %[var(txn.protocol)]`];
+  return hasHttps ? [`  http-request set-header ${protocolHeader} %[ssl_fc,iif(https,http)]`] : [];
+}
 
 /**
  * Goes back from the header's last value for as long as the sender is trusted, because the client may
@@ -13,8 +24,11 @@ const hops = [1, 2, 3, 4];
 export function trustLines({ trust_proxy: trusted }: Listener): string[] {
   if (!trusted) return [];
   const header = trusted.header.toLowerCase();
+  const protocol = `req.hdr(${protocolHeader},-1),lower`;
   return [
     ...addressLines("trusted", trusted.from),
+    "  http-request set-var(txn.protocol) ssl_fc,iif(https,http)",
+    `  http-request set-var(txn.protocol) ${protocol} if trusted { ${protocol} -m str http https }`,
     "  http-request set-var(txn.hop) int(0) if trusted",
     ...hops.flatMap((hop) => {
       const value = `req.hdr_ip(${header},-${hop})`;
