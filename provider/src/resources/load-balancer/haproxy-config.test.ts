@@ -192,9 +192,18 @@ describe("the configuration of HAProxy", () => {
   });
 });
 
-describe("a load balancer that serves domains, while its own have no certificate", () => {
-  it.each([80, 443])("redirects those of services to HTTPS, with a listener on %i", (port) => {
-    const https = { port: 443, http_port: 80, domains: ["own.example.org"], certificates: null };
+describe("a load balancer that serves the domains of services beside its own", () => {
+  const https = { port: 443, http_port: 80, domains: ["own.example.org"], certificates: null };
+
+  it("never makes a service's certificate the default, which HAProxy cannot replace", () => {
+    const binds = config({ https, serves_domains: true }).match(/(?<=:443 ssl alpn \S+ ).*/g);
+    expect(binds).toEqual([
+      expect.stringMatching(/^"\$\{COVEY_CERTIFICATE\[\*\]\}" crt-list \S+$/),
+      expect.stringMatching(/^crt-list \S+ strict-sni$/),
+    ]);
+  });
+
+  it.each([80, 443])("redirects theirs while its own have no certificate (port %i)", (port) => {
     const text = config({ listeners: [listener({ port })], https, serves_domains: true });
     const lines = section(text, "frontend port-80");
     expect(lines[lines.indexOf(".else") + 1]).toMatch(/^http-request redirect .* if .*hosts\.map/);

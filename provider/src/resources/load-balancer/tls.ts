@@ -17,19 +17,23 @@ export const tlsGlobalLines = [
 ];
 
 /** Options of a `bind` line. The client's host name chooses the certificate, or else the first. */
-function tlsOptions(
-  { domains, certificates }: Https,
-  listener: Listener,
-  routed: string[],
-): string {
-  const { mode, http2 } = listener;
-  const own = (certificates ?? []).map(
+function tlsOptions({ mode, http2 }: Listener, certificates: readonly string[]): string {
+  const alpn = mode === "http" ? ["alpn h2,http/1.1"] : http2 ? ["alpn h2"] : [];
+  return ["ssl", ...alpn, ...certificates].join(" ");
+}
+
+/**
+ * The first must not be one of a service's domain. Strangers would be shown it, and HAProxy would
+ * refuse to remove it after its renewal.
+ */
+function certificateOptions({ domains, certificates }: Https, routed: string[]): string[] {
+  const issued = domains ? [`"\${${variables.issued}[*]}"`] : [];
+  if (!certificates) return [...issued, ...routed];
+  const own = certificates.map(
     (_, index) => `crt ${secretsDirectory}/${ownCertificateSecret(index)}`,
   );
-  const alpn = mode === "http" ? ["alpn h2,http/1.1"] : http2 ? ["alpn h2"] : [];
-  // Last, because the line ends at an empty word.
-  const issued = domains ? [`"\${${variables.issued}[*]}"`] : [];
-  return ["ssl", ...alpn, ...own, ...routed, ...issued].join(" ");
+  // The issued one may be missing here, and the line ends at an empty word.
+  return [...own, ...routed, ...issued];
 }
 
 /** The section of a listener with TLS, by the options of its `bind` line. */
@@ -40,14 +44,10 @@ export function tlsSection(
   linesWith: (options: string) => string[],
 ): string[] {
   const routed = servesDomains ? [certificatesOption] : [];
-  const usual = linesWith(tlsOptions(https, listener, routed));
+  const usual = linesWith(tlsOptions(listener, certificateOptions(https, routed)));
   if (!servesDomains) return withCertificate(https, usual);
   // Without a certificate of its own, a stranger would be shown that of some app.
-  return withCertificate(
-    https,
-    usual,
-    linesWith(tlsOptions(https, listener, [...routed, "strict-sni"])),
-  );
+  return withCertificate(https, usual, linesWith(tlsOptions(listener, [...routed, "strict-sni"])));
 }
 
 /** Chooses between lines when the instance starts. HAProxy refuses TLS without a certificate. */
