@@ -30,14 +30,19 @@ export function trustLines({ trust_proxy: trusted }: Listener): string[] {
     "  http-request set-var(txn.protocol) ssl_fc,iif(https,http)",
     `  http-request set-var(txn.protocol) ${protocol} if trusted { ${protocol} -m str http https }`,
     "  http-request set-var(txn.hop) int(0) if trusted",
-    ...hops.flatMap((hop) => {
-      const value = `req.hdr_ip(${header},-${hop})`;
-      return [
+    ...hops.flatMap((hop) =>
+      addressesAt(header, hop).flatMap((value) => [
         `  http-request set-var(txn.hop) int(${hop}) if trusted { var(txn.hop) -m int ${hop - 1} } { ${value} -m found }`,
         `  http-request set-src ${value} if { var(txn.hop) -m int ${hop} }`,
-      ];
-    }),
+      ]),
+    ),
     "  http-request del-header x-forwarded-for",
     ...(header === "x-forwarded-for" ? [] : [`  http-request set-header ${header} %[src]`]),
   ];
+}
+
+/** `hdr_ip` reads `ADDRESS:PORT` only for IPv4. The mask keeps all bits, and refuses other text. */
+function addressesAt(header: string, hop: number): string[] {
+  const inBrackets = `req.hdr(${header},-${hop}),field(2,[),field(1,]),ipmask(32,128)`;
+  return [`req.hdr_ip(${header},-${hop})`, inBrackets];
 }
