@@ -104,6 +104,21 @@ describe("a domain that a deploy moves to a new service", () => {
     expect([(await removed).error, cluster.services.has("web")]).toEqual(["", false]);
   });
 
+  it("keeps it while the same apply is slow to store the new one", async () => {
+    const old = await stackOf("shop").apply(web);
+    const [terraform, store] = [stackOf("shop"), { ...web, name: "store" }];
+    await terraform.plan(store);
+    const removed = terraform.destroy(old);
+    const looks = cluster.looks;
+    await waitFor(
+      { what: "the provider's looks", deadlineMs: 50_000 },
+      () => cluster.looks > looks + 12 || !cluster.services.has("web") || undefined,
+    );
+    expect(cluster.services.has("web")).toBe(true);
+    await terraform.apply(store);
+    expect([(await removed).error, cluster.services.has("web")]).toEqual(["", false]);
+  });
+
   it("keeps it if the new one fails", async () => {
     const { removed } = await moving({ phase: "failing", failures: 3 });
     expect((await removed).error).toContain("covey why store");

@@ -46,13 +46,13 @@ export const serviceResource = withProviderData<ProviderData>().resource({
 
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
-    await handOverDomains(state, plan.domains, deadline);
+    await handOverDomains(context, state, plan.domains, deadline);
     await followCluster(service, context, { plan, state, deadline });
     return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
   async delete(context, state) {
-    await handOverDomains(state, null, deadlineOf(context, state, "delete"));
+    await handOverDomains(context, state, null, deadlineOf(context, state, "delete"));
     await retire(service, context, state, deadlineOf(context, state, "delete"));
   },
 
