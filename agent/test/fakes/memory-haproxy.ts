@@ -11,6 +11,8 @@ export class MemoryHaproxy implements BalancerLine {
   readonly busy = new Set<string>();
   /** HAProxy refuses the certificates that match. */
   refuses = /^$/;
+  /** HAProxy does not remove the certificates that match, as it does not its default one. */
+  keeps = /^$/;
   hasStarted = false;
   /** Whether each is enabled, by `BACKEND/NAME`. */
   readonly servers = new Map<string, boolean>();
@@ -104,7 +106,10 @@ export class MemoryHaproxy implements BalancerLine {
       if (!this.stored.has(file)) return "certificate is empty";
       return done(this.listed.set(file, domain), "Success!");
     },
-    "del ssl crt-list": ([, file = ""]) => done(this.listed.delete(file), "deleted"),
+    "del ssl crt-list": ([, file = ""]) =>
+      this.keeps.test(this.stored.get(file) ?? "")
+        ? "certificate cannot be deleted, it is used as default certificate"
+        : done(this.listed.delete(file), `Entry '${file}' deleted in crtlist`),
     "del ssl cert": ([file = ""]) =>
       this.listed.has(file) ? "in use" : done(this.stored.delete(file)),
   };

@@ -110,6 +110,19 @@ describe("with a load balancer", () => {
     expect(site.commands.problems()).toEqual([]);
   });
 
+  it("reports a renewed certificate that HAProxy does not show, because it keeps the former", async () => {
+    await site.put("shop", { domains: [shop] });
+    site.haproxy.keeps = /order-1 /;
+    await site.cluster.settled(site.bench.services.renewCertificate("shop"));
+    await site.bench.pass(20_000);
+    expect(site.commands.problems()).toMatchObject([
+      {
+        name: "front",
+        message: expect.stringContaining(`former certificate of ${shop}`) as string,
+      },
+    ]);
+  });
+
   it("refuses a domain of another owner, also if both ask at once, until that one gives it up", async () => {
     const ports = [{ name: "main", containerPort: 80, protocol: "tcp" }] as const;
     const puts = ["shop", "thief"].map((name) =>

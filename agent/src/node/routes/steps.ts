@@ -114,17 +114,26 @@ function removals({ routes, certificates }: RouteTable, held: Held): Step[] {
     return !domains.has(domain) || (successor !== id && held.certificates.has(successor));
   });
   return [
-    ...oldHosts.map((domain) => [{ text: `del map ${hostsFile} ${domain}` }]),
+    ...oldHosts.map((domain) => ({ commands: [{ text: `del map ${hostsFile} ${domain}` }] })),
     // HAProxy deletes a server only after its last connection has ended.
-    ...oldServers.map(({ backend, name }) => [
-      { text: `disable server ${backend}/${name}` },
-      { text: `del server ${backend}/${name}` },
-    ]),
-    ...oldCertificates.map(([id]) => [
-      { text: `del ssl crt-list ${certificatesFile} ${certificateFile(id)}` },
-      { text: `del ssl cert ${certificateFile(id)}` },
-    ]),
-  ].map((commands) => ({ commands }));
+    ...oldServers.map(({ backend, name }) => ({
+      commands: [
+        { text: `disable server ${backend}/${name}` },
+        { text: `del server ${backend}/${name}` },
+      ],
+    })),
+    // HAProxy shows the older of two certificates, so one that stays would be served until it expires.
+    ...oldCertificates.map(([id, domain]) => ({
+      subject: `to remove the former certificate of ${domain}`,
+      commands: [
+        {
+          text: `del ssl crt-list ${certificatesFile} ${certificateFile(id)}`,
+          expects: /deleted in crtlist/,
+        },
+        { text: `del ssl cert ${certificateFile(id)}` },
+      ],
+    })),
+  ];
 }
 
 export function certificateFile(id: string): string {
