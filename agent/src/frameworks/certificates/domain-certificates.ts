@@ -68,6 +68,16 @@ export class DomainCertificates {
     };
   }
 
+  /** The state of the load balancer's own certificate, if that is for this domain. */
+  ownOf(
+    { name: service, certificate: terms }: ServiceSpec,
+    domain: string,
+  ): Partial<Pick<CertificateView, "notAfterMs" | "problem">> {
+    if (!terms?.domains.includes(domain)) return {};
+    const { notAfterMs, problem } = this.find({ service, terms })?.view() ?? {};
+    return { notAfterMs, problem };
+  }
+
   /** Only the failing ones if there are any, because authorities limit how often they renew. */
   toRenew({ domains = [] }: ServiceSpec): Certificate[] {
     const asked = domains.flatMap((domain) => this.askedFor(domain));

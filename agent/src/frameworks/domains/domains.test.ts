@@ -55,6 +55,16 @@ it("keeps HTTPS for a domain that moves from the load balancer to its service", 
   expect(site.haproxy.certificatesOf(shop)).toEqual([expect.stringContaining(`${shop} ${www}`)]);
 });
 
+it("lists the load balancer's own domains with the state of their certificate", async () => {
+  await site.addBalancer({ certificate: { domains: [shop] } });
+  expect(site.commands.domains()).toMatchObject([{ notAfterMs: expect.any(Number) as number }]);
+  site.astray.add(www);
+  await site.addBalancer({ certificate: { domains: [www] } });
+  expect(site.commands.domains()).toMatchObject([
+    { problem: expect.stringContaining(www) as string },
+  ]);
+});
+
 describe("with a load balancer", () => {
   beforeEach(() => site.addBalancer());
 

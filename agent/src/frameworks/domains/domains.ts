@@ -1,5 +1,5 @@
 /** The master's part of services' domains: it tells the nodes of load balancers what to serve. */
-import { claimsOf, type DomainView, type RoutesView } from "../../contract/domain";
+import { type Claim, claimsOf, type DomainView, type RoutesView } from "../../contract/domain";
 import type { CertificateView, RaisedProblem } from "../../contract/index";
 import type { OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
@@ -53,6 +53,7 @@ interface Others {
     knows(balancer: ServiceSpec): boolean;
     servedBy(balancer: ServiceSpec, domain: string): { value: string; digest: string } | undefined;
     viewOf(domains: readonly string[]): CertificateView | undefined;
+    ownOf(balancer: ServiceSpec, domain: string): Pick<DomainView, "notAfterMs" | "problem">;
   };
   readonly owners: () => Promise<OwnersView>;
 }
@@ -201,16 +202,15 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     const reason = this.host.unread();
     if (reason) throw reason;
     const declared = Object.values(this.host.desired().services).filter((one) => !one.retired);
-    const views = declared.flatMap(claimsOf).map((claim) => {
-      if (claim.leadsTo) return claim;
-      const { notAfterMs, problem } = this.others.certificates.viewOf([claim.domain]) ?? {};
-      return {
-        ...claim,
-        notAfterMs,
-        problem: this.problemOf(claim.service, claim.domain) ?? problem,
-      };
-    });
+    const views = declared.flatMap((spec) => claimsOf(spec).map((one) => this.viewOf(one, spec)));
     return views.sort((a, b) => (a.domain < b.domain ? -1 : 1));
+  }
+
+  private viewOf(claim: Claim, spec: ServiceSpec): DomainView {
+    const { domain, service, leadsTo } = claim;
+    if (leadsTo) return { ...claim, ...this.others.certificates.ownOf(spec, domain) };
+    const { notAfterMs, problem } = this.others.certificates.viewOf([domain]) ?? {};
+    return { ...claim, notAfterMs, problem: this.problemOf(service, domain) ?? problem };
   }
 
   /** Those of load balancers. Each service reports its own. */
