@@ -119,6 +119,15 @@ describe("a domain that a deploy moves to a new service", () => {
     expect([(await removed).error, cluster.services.has("web")]).toEqual(["", false]);
   });
 
+  it("lets a destroy or the next deploy remove the failed one, and then the old one", async () => {
+    const old = await stackOf("shop").apply(web);
+    const failed = await stackOf("shop").apply({ ...web, name: "store" });
+    cluster.viewOf.set("store", { phase: "failing", healthy: 0, failures: 3 });
+    const terraform = stackOf("shop");
+    const outcomes = await Promise.all([terraform.destroy(old), terraform.destroy(failed)]);
+    expect([...outcomes.map(({ error }) => error), cluster.services.size]).toEqual(["", "", 0]);
+  });
+
   it("keeps it if the new one fails", async () => {
     const { removed } = await moving({ phase: "failing", failures: 3 });
     expect((await removed).error).toContain("covey why store");

@@ -32,6 +32,8 @@ export class ClusterPlan implements PlanPart {
   owners: Promise<OwnersView> | undefined;
   /** By domain: the service that this plan has given it to. */
   readonly claims = new Map<string, Claim>();
+  /** The domains of each service that this apply is removing. */
+  readonly removing = new Map<string, readonly string[]>();
   /** The things that this apply has begun to create, as `KIND/NAME`. */
   readonly created = new Set<string>();
   readonly #byName = new Map<string, Declared[]>();

@@ -3,14 +3,22 @@ import { type Claim, claimsOf, endsAtOnce, type ServiceView } from "@covey/agent
 import type { CoveyClient } from "../../client";
 import { isUnknown, PluginError, type ResourceContext } from "../../plugin";
 import { accessOf, withCluster } from "../cluster-client";
+import type { ClusterPlan } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import { type Deadline, pause } from "../waiting";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 /** Terraform begins the other services of an apply within this time, unless they wait for something. */
 const begunWithinMs = 2000;
-/** Storing one then takes many requests, perhaps over a slow line to a busy cluster. */
-const storedWithinMs = 120_000;
+/** How long a domain waits for its next service, in each state of that service. */
+const patienceMs = {
+  removed: Infinity,
+  // Storing it takes many requests, perhaps over a slow line to a busy cluster.
+  unstored: 120_000,
+  starting: Infinity,
+  // The failure may be that of the last deploy, and this one may be about to replace the service.
+  failing: begunWithinMs,
+};
 const pollMs = 250;
 /** As many as end the other service's own wait. */
 const failuresMax = 3;
@@ -20,70 +28,109 @@ export function claimsOfService({ name, domains }: ServicePlan): Claim[] {
   return claimsOf({ name, domains: domains.filter((one) => typeof one === "string") });
 }
 
+type Context = Pick<ResourceContext<ProviderData>, "providerData">;
+
+/** Calls `remove` when the service's domains do not need it any more. Throws as `handOverDomains`. */
+export async function removeAfterHandOver(
+  context: Context,
+  state: ServiceModel,
+  deadline: Deadline,
+  remove: () => Promise<void>,
+): Promise<void> {
+  const { removing } = context.providerData.plan.in(state.cluster);
+  removing.set(state.name, state.domains ?? []);
+  try {
+    await handOverDomains(context, state, null, deadline);
+    await remove();
+  } finally {
+    removing.delete(state.name);
+  }
+}
+
 /**
- * Call it before a service is removed or loses domains. Terraform does that at the same time as it
- * gives them to another service, so this waits until that one has a healthy instance.
+ * Call it before a service loses domains. Terraform does that at the same time as it gives them to
+ * another service, so this waits until that one has a healthy instance.
  * @throws PluginError if it gets none
  */
 export async function handOverDomains(
-  { providerData }: Pick<ResourceContext<ProviderData>, "providerData">,
+  { providerData }: Context,
   state: ServiceModel,
   kept: ServiceModel["domains"],
   deadline: Deadline,
 ): Promise<void> {
-  const leaving = (state.domains ?? []).filter((domain) => !kept?.includes(domain));
+  const had = state.domains ?? [];
+  const leaving = had.filter((domain) => !kept?.includes(domain));
   // The other service may wait for this one's volume.
   if (leaving.length === 0 || endsAtOnce(state)) return;
-  // Terraform plans each service again when it begins it.
-  const { claims } = providerData.plan.in(state.cluster);
-  // Two services that swap domains would wait for each other.
-  const awaited = kept?.some((domain) => !state.domains?.includes(domain)) ? [] : leaving;
-  const begun = () => awaited.flatMap((domain) => claims.get(domain) ?? []);
-  const startMs = performance.now();
-  const isAfter = (ms: number): boolean => performance.now() >= startMs + ms;
-  await withCluster(accessOf(state.cluster), async (client) => {
-    let heir: Heir | undefined;
-    for (;;) {
-      // The change that follows reports a cluster that does not answer.
-      const isLastLook = isAfter(begunWithinMs);
-      heir = await unreadyHeir(client, state.name, leaving, begun).catch(() => heir);
-      if (!heir && isLastLook) return;
-      const isOverdue = heir?.state === "unstored" && isAfter(storedWithinMs);
-      if (heir && (heir.state === "failing" || isOverdue || deadline.passed))
-        throw staysFor(state.name, heir);
-      await pause(pollMs, deadline);
-      deadline.throwIfInterrupted();
-    }
-  });
+  const gains = (kept ?? []).some((domain) => !had.includes(domain));
+  const move = { name: state.name, leaving, gains, apply: providerData.plan.in(state.cluster) };
+  await withCluster(accessOf(state.cluster), (client) => awaitHeirs(client, move, deadline));
+}
+
+interface Move {
+  /** The service that has the domains. */
+  readonly name: string;
+  readonly leaving: readonly string[];
+  /** It also gets new domains. */
+  readonly gains: boolean;
+  readonly apply: Pick<ClusterPlan, "claims" | "removing">;
 }
 
 interface Heir extends Claim {
-  readonly state: "unstored" | "starting" | "failing";
+  /** removed: Terraform removes a service whose first deploy has failed, and may then create it again. */
+  readonly state: "removed" | "unstored" | "starting" | "failing";
 }
 
-/** @param begun the claims of the services that this apply has begun to write */
-async function unreadyHeir(
-  client: CoveyClient,
-  name: string,
-  leaving: readonly string[],
-  begun: () => readonly Claim[],
-): Promise<Heir | undefined> {
-  const stored = (await client.domains()).filter(
-    ({ domain, service, leadsTo }) => leaving.includes(domain) && service !== name && !leadsTo,
-  );
-  const unstored = begun().find(
-    ({ domain, service }) => service !== name && !stored.some((one) => one.domain === domain),
-  );
+async function awaitHeirs(client: CoveyClient, move: Move, deadline: Deadline): Promise<void> {
+  let sinceMs = performance.now();
+  let heir: Heir | undefined;
+  for (;;) {
+    const waitedMs = performance.now() - sinceMs;
+    // The change that follows reports a cluster that does not answer.
+    heir = await unreadyHeir(client, move).catch(() => heir);
+    if (heir?.state === "removed") sinceMs = performance.now();
+    if (!heir && waitedMs >= begunWithinMs) return;
+    if (heir && (deadline.passed || waitedMs >= patienceMs[heir.state]))
+      throw staysFor(move.name, heir);
+    await pause(pollMs, deadline);
+    deadline.throwIfInterrupted();
+  }
+}
+
+async function unreadyHeir(client: CoveyClient, move: Move): Promise<Heir | undefined> {
+  const heirs = await heirsOf(client, move);
   // A service without a healthy instance has nothing to keep up.
-  if (!(unstored ?? stored[0]) || !(await client.findService(name))?.healthy) return undefined;
-  if (unstored) return { ...unstored, state: "unstored" };
-  for (const heir of stored) {
+  if (heirs.length === 0 || !(await client.findService(move.name))?.healthy) return undefined;
+  for (const heir of heirs) {
+    if (heir.state === "unstored") return heir;
     const view = await client.findService(heir.service);
+    if (view?.healthy) continue;
+    if (heir.state === "removed") return heir;
     // One that has no place may need this one's room.
-    if (!view || view.healthy > 0 || ["running", "unplaceable"].includes(view.phase)) continue;
-    return { ...heir, state: isFailing(view) ? "failing" : "starting" };
+    if (view && !["running", "unplaceable"].includes(view.phase))
+      return { ...heir, state: isFailing(view) ? "failing" : "starting" };
   }
   return undefined;
+}
+
+/** The other services that have one of the domains, or get it in this apply. */
+async function heirsOf(client: CoveyClient, move: Move): Promise<Heir[]> {
+  const { name, leaving, gains, apply } = move;
+  const isHeir = ({ domain, service, leadsTo }: Claim): boolean =>
+    leaving.includes(domain) && service !== name && !leadsTo;
+  const stored = (await client.domains()).filter(isHeir);
+  const removed = [...apply.removing]
+    .flatMap(([service, domains]) => claimsOf({ name: service, domains }))
+    .filter(isHeir);
+  // Terraform plans a service again when it begins it. Two that swap domains would wait for each other.
+  const unstored = (gains ? [] : [...apply.claims.values()])
+    .filter(isHeir)
+    .filter(({ domain }) => !stored.some((one) => one.domain === domain));
+  return [
+    ...removed.map((one) => ({ ...one, state: "removed" }) as const),
+    ...unstored.map((one) => ({ ...one, state: "unstored" }) as const),
+    ...stored.map((one) => ({ ...one, state: "starting" }) as const),
+  ];
 }
 
 function isFailing({ failures, step }: ServiceView): boolean {

@@ -5,7 +5,7 @@ import { declaredId, findToImport, followCluster } from "../declared";
 import { warnOfDefaultMemory } from "../default-memory";
 import type { ProviderData } from "../provider-data";
 import { warnOfOtherProcessors } from "./default-images";
-import { handOverDomains } from "./domains";
+import { handOverDomains, removeAfterHandOver } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
@@ -51,10 +51,10 @@ export const serviceResource = withProviderData<ProviderData>().resource({
     return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
-  async delete(context, state) {
-    await handOverDomains(context, state, null, deadlineOf(context, state, "delete"));
-    await retire(service, context, state, deadlineOf(context, state, "delete"));
-  },
+  delete: (context, state) =>
+    removeAfterHandOver(context, state, deadlineOf(context, state, "delete"), () =>
+      retire(service, context, state, deadlineOf(context, state, "delete")),
+    ),
 
   async import(context, name) {
     const imported = await findToImport(service, context.providerData, name);
