@@ -1,4 +1,5 @@
 import type { ExecConnection } from "../client/exec-connection";
+import { keepAlive } from "../lib/websocket/keep-alive";
 import type { InteractiveTerminal, Screen } from "./screen";
 
 interface Streams {
@@ -13,6 +14,8 @@ export async function relay(
   screen: Screen,
   { interactive, own }: Streams,
 ): Promise<number> {
+  // A machine that dies closes nothing, and a raw terminal does not even obey Ctrl-C.
+  keepAlive(running.socket);
   try {
     own?.setRaw(true);
     own?.onResize(() => running.tell({ size: own.size() }));

@@ -19,7 +19,7 @@ const unsentBytesMax = 256 * 1024;
 /** A command that runs in a task's container, on whatever node the task is. */
 export class ExecConnection {
   private constructor(
-    private readonly socket: WebSocket,
+    readonly socket: WebSocket,
     private readonly origin: string,
     private readonly messages: AsyncIterable<[RawData, boolean]>,
     /** What becomes of the command if the connection breaks. */
