@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { get } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,6 +32,8 @@ const newDomain = (round: number): string => `pr-${round}.test`;
 export async function runDomainsBench(rounds: number): Promise<Figure[]> {
   await Promise.all([ensureCaddy(), ensureHaproxyImage((line) => console.error(line))]);
   return withScratch(async (signal) => {
+    // Each domain waits at each host, and every wait listens.
+    setMaxListeners(0, signal);
     const cluster = new ChaosCluster(join(tmpdir(), "domains"));
     try {
       await cluster.up(hosts, 0, signal);
