@@ -2,7 +2,12 @@
 import type { Authority } from "../ports/authority";
 import type { BackupsWorld } from "../ports/backups";
 import type { Catalog } from "../ports/catalog";
-import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
+import type {
+  BeginFrameworks,
+  BuiltInFramework,
+  Framework,
+  FrameworkHost,
+} from "../ports/framework";
 import type { Resolver } from "../ports/resolver";
 import type { AskSelfTest } from "../ports/self-test";
 import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
@@ -93,15 +98,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       owners: () => owners.commands.owners(),
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
-    const volumes: VolumesFramework = new VolumesFramework(hostOf(volumesFramework.name), {
-      orderVolume: adapters.orderVolume,
-      catalog: adapters.catalog,
-      importCalls: adapters.importCalls,
-      layerOf: (image) => images.layerOf(image),
-      reportsOf: (name) => services.reportsOf(name),
-      jobDefinitions: () => jobs.definitions(),
-      jobs: jobs.commands,
-    });
+    const volumes = volumesOn(hostOf(volumesFramework.name), adapters, { images, services, jobs });
     const others = { jobs: jobs.commands, volumes, catalog: adapters.catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
@@ -121,4 +118,20 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);
   };
+}
+
+function volumesOn(
+  host: FrameworkHost,
+  { orderVolume, catalog, importCalls }: FrameworkAdapters,
+  others: { images: ImagesFramework; services: ServicesFramework; jobs: JobsFramework },
+): VolumesFramework {
+  return new VolumesFramework(host, {
+    orderVolume,
+    catalog,
+    importCalls,
+    layerOf: (image) => others.images.layerOf(image),
+    reportsOf: (name) => others.services.reportsOf(name),
+    jobDefinitions: () => others.jobs.definitions(),
+    jobs: others.jobs.commands,
+  });
 }

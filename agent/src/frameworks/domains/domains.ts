@@ -23,7 +23,7 @@ const gatherMs = 20;
 /** Nothing tells a framework that a new master has heard of all tasks. */
 const partialAgainMs = 250;
 
-interface DomainsCommands {
+export interface DomainsCommands {
   /** Resolves when there is a table that the node lacks, or after a while. Throws ControlError. */
   routes(node: string, question: RouteQuestion): Promise<RouteAnswer>;
   domains(): DomainView[];
