@@ -12,6 +12,7 @@ import type { Balancing } from "../../provider/src/resources/load-balancer/balan
 import { attempt } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { selfSigned } from "../../scripts/self-signed";
+import { waitFor } from "../../scripts/wait";
 import { LoneBalancer } from "./lone-balancer";
 import { ask, Traffic } from "./traffic";
 
@@ -124,9 +125,12 @@ function want(...routes: Route[]): void {
   };
 }
 
-function give(...routes: Route[]): Promise<void> {
+async function give(...routes: Route[]): Promise<void> {
   want(...lasting, ...routes);
-  return instance.update();
+  await instance.update();
+  // On a busy machine an attempt may time out, and the next one follows by itself.
+  const patience = { deadlineMs: 100_000, explain: () => instance.problem ?? "" };
+  await waitFor("HAProxy to have the table", patience, () => instance.serves === wanted.table);
 }
 
 function at(host: string, path = "/") {
