@@ -52,6 +52,7 @@ describe("covey run with -i or -t", () => {
   it("names a job that does not exist", async () => {
     const { code, error } = await line.run("run", "-i", "nobody", "--", "sh");
     expect([code, error]).toEqual([1, expect.stringContaining("there is no job 'nobody'")]);
+    expect(error).toContain("use 'covey exec -it nobody'");
   });
 });
 

@@ -44,7 +44,7 @@ export async function runOneOff(
     await failUnlessReachable(client);
     await askPatiently((signal) => client.startOneOff(job, request, { signal }), patience, {
       tell,
-    }).catch(explainOlderMaster);
+    }).catch((error: unknown) => explainNotFound(job, error));
     const ask = () =>
       askPatiently((signal) => client.oneOff(job, key, { signal }), patience, { tell });
     running = await attach(reach, ask, tell);
@@ -86,10 +86,11 @@ async function attach(
 }
 
 /** The answer for a route that does not exist has a rule, and that for a missing job has none. */
-function explainOlderMaster(error: unknown): never {
-  if (!(error instanceof ApiError) || error.problem.code !== "not-found" || isMissing(error))
-    throw error;
-  const detail =
-    "-i and -t need agents of version 0.5.0: upgrade the nodes by a deploy with this version of Covey";
-  throw new ApiError({ ...error.problem, detail }, error.endpoint);
+function explainNotFound(job: string, error: unknown): never {
+  if (!(error instanceof ApiError) || error.problem.code !== "not-found") throw error;
+  const { problem, endpoint } = error;
+  const detail = isMissing(error)
+    ? `${problem.detail}. If '${job}' is a service, name a job with its settings, such as its migration, or use 'covey exec -it ${job}'`
+    : "-i and -t need agents of version 0.5.0: upgrade the nodes by a deploy with this version of Covey";
+  throw new ApiError({ ...problem, detail }, endpoint);
 }
