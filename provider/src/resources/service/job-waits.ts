@@ -2,7 +2,6 @@ import type { ServiceView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { withCluster } from "../cluster-client";
-import { declaredId } from "../declared";
 import type { AccessKey } from "../keys/access-key";
 
 const answerWithinMs = 5000;
@@ -17,12 +16,12 @@ export class JobWaits {
   readonly #latest = new Map<string, ServiceView>();
 
   note(access: AccessKey, put: ServiceView): void {
-    if (put.step) this.#latest.set(declaredId(access, put.step.job), put);
+    if (put.step) this.#latest.set(keyOf(access, put.step.job), put);
   }
 
   /** @throws PluginError if the job has failed for another service of this deploy */
   async refuseAfterFailure(access: AccessKey, service: string, job: string): Promise<void> {
-    const other = this.#latest.get(declaredId(access, job));
+    const other = this.#latest.get(keyOf(access, job));
     if (!other || other.spec.name === service) return;
     // Without an answer the service is put, and the master holds it until a run has succeeded.
     const asked = withCluster(access, (client) => hasJobFailed(client, other, job));
@@ -32,6 +31,10 @@ export class JobWaits {
       `Job '${job}' must succeed first, and it has failed in this deploy, for service '${other.spec.name}'. Correct the cause and deploy again: the job then runs again, once for all its services.`,
     );
   }
+}
+
+function keyOf({ cluster }: AccessKey, job: string): string {
+  return `${cluster}/${job}`;
 }
 
 async function hasJobFailed(client: CoveyClient, put: ServiceView, job: string): Promise<boolean> {
