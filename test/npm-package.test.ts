@@ -23,7 +23,9 @@ it("has the whole manual, and each link in it leads to a file of the package", a
   // The pages on internals also name source files, which are no links.
   const broken = brokenReferences({ paths, pages }).filter((one) => one.includes("the link"));
   // The table of Mesos' calls cites a test for each, and says that the package lacks them.
-  expect(broken.filter((one) => !/^docs\/reference\/mesos\.md: .*\.test\.ts'/.test(one))).toEqual([]);
+  expect(broken.filter((one) => !/^docs\/reference\/mesos\.md: .*\.test\.ts'/.test(one))).toEqual(
+    [],
+  );
 });
 
 it("has an llms.txt with each page of the manual's index on a line of its own", () => {

@@ -6,7 +6,7 @@ const { folder } = routeNames;
 export const hostsFile = `${folder}/${routeNames.hosts}`;
 export const certificatesFile = `${folder}/${routeNames.certificates}`;
 
-export interface HeldServer {
+interface HeldServer {
   readonly backend: string;
   readonly name: string;
   readonly service: string;
