@@ -248,7 +248,7 @@ export class Service extends Workload implements Linkable {
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages"),
-      ...(holdsAny(config.domains ?? []) && { domains: domainsOf(this.title, config.domains) }),
+      ...this.ofDomains(config),
       ...this.ofSystems(config),
       ...this.optional(),
     };
@@ -283,6 +283,10 @@ export class Service extends Workload implements Linkable {
       ...given(props, "yields"),
       ...(loadCommand && { loadCommand: { command: listOf(loadCommand) } }),
     };
+  }
+
+  private ofDomains({ domains = [] }: ServiceProps): Partial<ServiceResourceConfig> {
+    return holdsAny(domains) ? { domains: domainsOf(this.title, domains) } : {};
   }
 
   /** The props that systems with several members need. */

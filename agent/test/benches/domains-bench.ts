@@ -1,4 +1,4 @@
-import { domainsFramework } from "../../src/frameworks/domains/domains";
+import { type DomainsCommands, domainsFramework } from "../../src/frameworks/domains/domains";
 import { routeNames } from "../../src/model/routes";
 import type { ServiceSpec } from "../../src/model/service";
 import { Routes } from "../../src/node/routes/routes";
@@ -35,7 +35,7 @@ export class DomainsBench {
     return this.bench.cluster;
   }
 
-  get commands() {
+  get commands(): DomainsCommands {
     return this.cluster.control.commandsOf(domainsFramework);
   }
 

@@ -18,7 +18,7 @@ const troubles: Partial<Record<ServiceView["phase"], Standing>> = {
 };
 
 export function serviceStanding(service: ServiceView): Standing {
-  const { phase, canary, step, rolledBack, certificate } = service;
+  const { phase, canary, step, rolledBack } = service;
   const trouble = troubles[phase];
   if (trouble) return trouble;
   if (step?.state === "failed") return { tone: "bad", label: "Blocked" };
@@ -26,9 +26,13 @@ export function serviceStanding(service: ServiceView): Standing {
   if (canary) return { tone: canary.state === "waits" ? "warn" : "busy", label: "Canary" };
   if (rolledBack) return { tone: "warn", label: "Rolled back" };
   if (phase === "deploying") return { tone: "busy", label: "Deploying" };
-  if (service.routes?.problem !== undefined) return { tone: "warn", label: "Domains" };
+  return domainStanding(service) ?? countStanding(service);
+}
+
+function domainStanding({ routes, certificate }: ServiceView): Standing | undefined {
+  if (routes?.problem !== undefined) return { tone: "warn", label: "Domains" };
   if (certificate?.problem !== undefined) return { tone: "warn", label: "Certificate" };
-  return countStanding(service);
+  return undefined;
 }
 
 function countStanding(service: ServiceView): Standing {

@@ -36,6 +36,21 @@ const graceMs = 120_000;
 /** The grace period of releases up to 0.3.0. */
 const formerGraceMs = 15_000;
 
+const health: ServiceModel["health"] = {
+  http: statusPath,
+  headers: null,
+  tcp: null,
+  grpc: null,
+  command: null,
+  port: statusPort,
+  interval_ms: 1000,
+  timeout_ms: 1000,
+  min_successes: 1,
+  min_failures: null,
+  grace_ms: graceMs,
+  max_failures: 3,
+};
+
 /** The load balancer as a service of the cluster. */
 export function asService(
   model: LoadBalancerModel,
@@ -71,20 +86,7 @@ export function asService(
     secrets: secretsOf(model),
     certificate: certificateOf(model),
     serves_domains: servingOf(model),
-    health: {
-      http: statusPath,
-      headers: null,
-      tcp: null,
-      grpc: null,
-      command: null,
-      port: statusPort,
-      interval_ms: 1000,
-      timeout_ms: 1000,
-      min_successes: 1,
-      min_failures: null,
-      grace_ms: graceMs,
-      max_failures: 3,
-    },
+    health,
     constraints: [...(everywhere ? [] : [oneOnEachNode]), ...(model.constraints ?? [])],
     // HAProxy ends by itself earlier, and much earlier without a successor (haproxy-program.sh).
     kill_grace_ms: lingersForMs + model.drain_ms,

@@ -71,7 +71,10 @@ export const checkOptions =
  * The settings of the backends and servers that the agent fills with the routes of domains. A server
  * that is added at run time takes nothing from `default-server`.
  */
-export function routeSettings(listener: Listener, balancing: Balancing) {
+export function routeSettings(
+  listener: Listener,
+  balancing: Balancing,
+): { readonly lines: string[]; readonly options: string } {
   const backend = backendOf(listener, { service: routeNames.defaults });
   const hashKey = backend.balance === "source" ? " hash-key addr-port" : "";
   return {

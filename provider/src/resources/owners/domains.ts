@@ -25,7 +25,7 @@ export function refuseSecondClaim(
 ): void {
   // A load balancer of the same program may take some paths of a service's domain.
   for (const claim of claimsIn(type, planned).filter(({ leadsTo }) => !leadsTo)) {
-    const { claims } = providerData.plan.in(planned["cluster"] as string);
+    const { claims } = providerData.plan.in(planned["cluster"]);
     const first = claims.get(claim.domain) ?? claim;
     claims.set(claim.domain, first);
     if (clashes(first, claim))
