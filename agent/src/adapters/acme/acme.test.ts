@@ -56,13 +56,19 @@ describe("an order", () => {
     await expect(order()).rejects.toMatchObject({ retryAfterMs: 3_600_000 });
   });
 
-  it("is placed again after an internal error of the authority", async () => {
-    server.intercept = (path) =>
-      path === "new-order" && timesAsked(path) === 1
-        ? problem(500, "serverInternal", "oops")
-        : undefined;
-    await expect(order()).resolves.toHaveProperty("chain");
-  });
+  it.each(["new-account", "new-order", "authz", "challenge", "order", "finalize", "certificate"])(
+    "goes on after an internal error of the authority at the step %s",
+    async (step) => {
+      let failed = 0;
+      server.intercept = (path) =>
+        path.startsWith(step) && failed++ === 0
+          ? problem(500, "serverInternal", "oops")
+          : undefined;
+      await expect(order()).resolves.toHaveProperty("chain");
+      expect(failed).toBeGreaterThan(0);
+      expect(timesAsked("new-order")).toBe(step === "new-order" ? 2 : 1);
+    },
+  );
 
   it("leaves a lasting internal error to the master, after four attempts", async () => {
     server.intercept = (path) =>

@@ -24,6 +24,8 @@ export interface Answer {
 export class Exchange {
   /** The last answer, if it was a refusal. */
   refusal: Answer | undefined;
+  /** An answer had the status 500, and named no pause. */
+  hadInternalError = false;
   /** From the last answer, and not used yet. */
   private nonce: string | undefined;
 
@@ -44,6 +46,8 @@ export class Exchange {
       throw new AuthorityError(`${hostOf(url)} ${reasonOf(error)}`);
     });
     if (answer.status >= 400) this.refusal = answer;
+    if (answer.status === 500 && retryAfterMs(answer, Date.now()) === undefined)
+      this.hadInternalError = true;
     if (question.method === "POST") this.nonce = answer.headers["replay-nonce"]?.toString();
     return answer;
   }

@@ -10,7 +10,7 @@ import {
   type IssuedCertificate,
 } from "../../ports/authority";
 import { ControlError } from "../../ports/control";
-import { Exchange, hostOf, retryAfterMs } from "./exchange";
+import { Exchange, hostOf } from "./exchange";
 import { objectionSentence, objectionsOf, refusalOf } from "./refusal";
 import { renewalInfoOf } from "./renewal-info";
 
@@ -18,22 +18,47 @@ type Library = typeof acmeClient;
 
 /** How often the authority is asked how far it is: for five minutes altogether. */
 const polls = { backoffMin: 500, backoffMax: 5000, backoffAttempts: 62 } as const;
-/** How often an order is placed again after an internal error of the authority. */
-const placeAgain = { firstMs: 200, maxMs: 2000, most: 3 } as const;
+/** How often an order is continued after an internal error of the authority. */
+const tryAgain = { firstMs: 200, maxMs: 2000, most: 3 } as const;
 /** The longest common name that X.509 allows (RFC 5280, A.1). */
 const commonNameMost = 64;
 
 /** The library has one HTTP client for all orders. This says whose turn it is. */
 const exchanges = new AsyncLocalStorage<Exchange>();
 
-/** Rejects with AuthorityError, or with what `order.placed` throws. */
+/**
+ * Rejects with AuthorityError, or with what `order.placed` throws.
+ *
+ * Each domain has its own order, so an account may have several at once. Caddy's authority can then
+ * answer any step with 500. The master's pause of a minute would outlast the deploy that waits for it.
+ */
 export async function placeOrder(
   library: Library,
   order: CertificateOrder,
 ): Promise<IssuedCertificate> {
   useExchanges(library);
+  let { url } = order;
+  const placed: CertificateOrder["placed"] = (given) => order.placed((url = given));
+  for (let failures = 0; ; failures++) {
+    const exchange = new Exchange(order.directoryCa);
+    try {
+      return await attempt(library, { ...order, url, placed }, exchange);
+    } catch (error) {
+      // A refused domain stays refused, and the authority limits how often it checks one in vain.
+      const mayPass =
+        error instanceof AuthorityError && !error.endsOrder && error.retryAfterMs === undefined;
+      if (!mayPass || !exchange.hadInternalError || failures === tryAgain.most) throw error;
+      await sleep(backOffMs(tryAgain, failures));
+    }
+  }
+}
+
+async function attempt(
+  library: Library,
+  order: CertificateOrder,
+  exchange: Exchange,
+): Promise<IssuedCertificate> {
   const { directory, accountKey } = order;
-  const exchange = new Exchange(order.directoryCa);
   const client = new library.Client({ directoryUrl: directory, accountKey, ...polls });
   try {
     return readCertificate(
@@ -123,35 +148,14 @@ async function newOrder(
   const old =
     replaces === undefined ? undefined : await renewalInfoOf(exchange, directory, replaces);
   const wanted = { identifiers, ...(old && { replaces: old.id }) };
-  const order = await createOrder(client, wanted, exchange).catch((error: unknown) => {
+  const order = await client.createOrder(wanted).catch((error: unknown) => {
     // Another order may replace that certificate already, or another account may own it.
     const status = exchange.refusal?.status ?? Infinity;
     if (!old || status >= 429) throw error;
-    return createOrder(client, { identifiers }, exchange);
+    return client.createOrder({ identifiers });
   });
   await placed(order.url);
   return order;
-}
-
-/**
- * Each domain has its own order, so an account may place several at once. Caddy's authority can then
- * answer one with 500. The master's pause of a minute would outlast the deploy that waits for it.
- */
-async function createOrder(
-  client: Client,
-  wanted: Parameters<Client["createOrder"]>[0],
-  exchange: Exchange,
-): Promise<Order> {
-  for (let failures = 0; ; failures++) {
-    try {
-      return await client.createOrder(wanted);
-    } catch (error) {
-      const { refusal } = exchange;
-      const isPassing = refusal?.status === 500 && retryAfterMs(refusal, Date.now()) === undefined;
-      if (!isPassing || failures === placeAgain.most) throw error;
-      await sleep(backOffMs(placeAgain, failures));
-    }
-  }
 }
 
 /** Lets the authority ask each domain, and waits for its verdict. */
