@@ -69,6 +69,11 @@ async function newProject(project: string): Promise<NewUser> {
   return user;
 }
 
+/** A failure shows what the command has printed. */
+function expectCode(code: number, result: Awaited<ReturnType<NewUser["script"]>>): void {
+  expect(result.code === code ? "as expected" : bothStreams(result)).toBe("as expected");
+}
+
 function paste(code: string): void {
   write(acme, "main.ts", acme.text("main.ts").replace("app.synth();", `${code}\napp.synth();`));
 }
@@ -134,14 +139,14 @@ describeWith("docker", dockerProbe, "the guides", () => {
     const guide = (text: string): string => fromGuide("secret-stores.md", text);
     paste(`${guide("addService")}\n${front}`);
     const env = { SOPS_AGE_KEY_FILE: join(acme.home, "age-key.txt"), EDITOR: `cp ${work}/typed` };
-    expect(await acme.script(guide("age-keygen"))).toMatchObject({ code: 0 });
+    expectCode(0, await acme.script(guide("age-keygen")));
     for (const value of ["sk_live_4242", "sk_$(id) ${next} 'one'"]) {
       writeFileSync(
         join(work, "typed"),
         guide("sk_live").replace("sk_live_4242", () => value),
       );
       const deployed = await acme.script(guide("sops edit") + guide("sops exec-env"), env);
-      expect(deployed).toMatchObject({ code: 0 });
+      expectCode(0, deployed);
       const written = acme.text("secrets.yaml") + acme.text("cdktf.out/stacks/acme/cdk.tf.json");
       expect(bothStreams(deployed) + written).not.toContain(value);
       expect(await covey("exec", "billing", "sh", "-c", 'echo "$STRIPE_KEY"')).toContain(value);
@@ -154,7 +159,7 @@ describeWith("docker", dockerProbe, "the guides", () => {
     let storage: Record<string, string>;
 
     beforeAll(async () => {
-      expect(await acme.script(blockOf("ci.md", "principals set"))).toMatchObject({ code: 0 });
+      expectCode(0, await acme.script(blockOf("ci.md", "principals set")));
       const key = readFileSync(join(acme.home, "ci.key"), "utf8");
       secrets = { COVEY_ACCESS_KEY: key, STATE_KEY_ID: "id", STATE_SECRET_KEY: "key" };
       storage = await bucket.start();
@@ -182,9 +187,9 @@ describeWith("docker", dockerProbe, "the guides", () => {
     }
 
     it("deploys production at a push, and its plan then finds no drift", async () => {
-      expect(await happens(events.push)).toMatchObject({ code: 0 });
+      expectCode(0, await happens(events.push));
       await expectAnswer("shop.example.org", { text: "first" });
-      expect(await happens(events.schedule)).toMatchObject({ code: 0 });
+      expectCode(0, await happens(events.schedule));
       expect([...bucket.objects.keys()]).toEqual(["/acme-state/shop/prod.tfstate"]);
       expect(await covey("audit", "--by", "ci")).toContain("deployed service 'prod-web'");
     });
@@ -192,7 +197,7 @@ describeWith("docker", dockerProbe, "the guides", () => {
     it("gives a pull request its preview, in which the branch's name stays text", async () => {
       const branch = 'fix/$(touch${IFS}ran)`touch${IFS}ran`"${file("/etc/passwd")}';
       writeApp(shop, "second");
-      expect(await happens(events.pullRequest("opened", { branch }))).toMatchObject({ code: 0 });
+      expectCode(0, await happens(events.pullRequest("opened", { branch })));
       await expectAnswer("pr-12.preview.example.org", { text: "second" });
       await expectAnswer("shop.example.org", { text: "first" });
       const preview = (await covey.json("services")).find(({ spec }) => spec.name === "pr-12-web");
@@ -202,7 +207,7 @@ describeWith("docker", dockerProbe, "the guides", () => {
 
     it("destroys the preview when the pull request closes, and leaves production", async () => {
       writeApp(shop, "first");
-      expect(await happens(events.pullRequest("closed"))).toMatchObject({ code: 0 });
+      expectCode(0, await happens(events.pullRequest("closed")));
       await expectAnswer("pr-12.preview.example.org", { status: 404 });
       await expectAnswer("shop.example.org", { text: "first" });
       expect(
@@ -212,11 +217,11 @@ describeWith("docker", dockerProbe, "the guides", () => {
 
     it("fails its plan after a rollback by hand, until the last deploy runs again", async () => {
       writeApp(shop, "third");
-      expect(await happens(events.push)).toMatchObject({ code: 0 });
+      expectCode(0, await happens(events.push));
       await covey("rollback", "prod-web");
       await expectAnswer("shop.example.org", { text: "first" });
-      expect(await happens(events.schedule)).toMatchObject({ code: 2 });
-      expect(await happens(events.push)).toMatchObject({ code: 0 });
+      expectCode(2, await happens(events.schedule));
+      expectCode(0, await happens(events.push));
       await expectAnswer("shop.example.org", { text: "third" });
     });
   });
