@@ -9,7 +9,8 @@ type Serving = Pick<Balancing, "serves_domains" | "listeners" | "https">;
 
 /** Those on the two ports of `https`, or without it the first for HTTP. Others may be private. */
 export function domainListeners({ serves_domains, listeners, https }: Serving): Listener[] {
-  const forHttp = serves_domains ? listeners.filter(({ mode }) => mode === "http") : [];
+  // Terraform validates before `mode` has its default.
+  const forHttp = serves_domains ? listeners.filter(({ mode }) => mode !== "tcp") : [];
   if (!https) return forHttp.slice(0, 1);
   return forHttp.filter(({ port }) => port === https.port || port === https.http_port);
 }
