@@ -63,6 +63,16 @@ it("is refused without a port", async () => {
   expect(await stackOf("shop").validate(web)).toEqual([]);
 });
 
+it.each([
+  { https: null, listeners: [{ port: 80 }] },
+  { https: null, listeners: [{ port: 5432, mode: "tcp", service: "db" }, { port: 80 }] },
+  { https: {}, listeners: [{ port: 443 }] },
+])("is served by a listener that leaves all to the defaults: %j", async (more) => {
+  const terraform = stackOf("infra", "covey_load_balancer");
+  expect(await terraform.validate(balancer("web", more))).toEqual([]);
+  expect(await refusalOf(terraform, balancer("web", more))).toBe("");
+});
+
 describe("a load balancer of another stack", () => {
   const infra = (): Driver => stackOf("infra", "covey_load_balancer");
 
