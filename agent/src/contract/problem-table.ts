@@ -330,7 +330,7 @@ const rows = {
       meaning:
         "An instance of this load balancer lacks a route or a certificate of a service's `domains`. It serves the others.",
       remedy:
-        "If HAProxy refuses a certificate, run `covey renew` for its service. Otherwise run `covey restart NAME`.",
+        "If HAProxy refuses a certificate, run `covey renew SERVICE` with the service of that domain. Otherwise run `covey restart NAME`.",
       page: "guides/domains",
       alert: { ofLostNode: "never" },
     },
