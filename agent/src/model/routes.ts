@@ -1,6 +1,6 @@
 /** The routes of services' domains, which the master works out and the nodes give to HAProxy. */
 
-/** What the agent shares with the configuration of a load balancer that has `servesDomains`. */
+/** The agent and the configuration of a load balancer with `servesDomains` both use these names. */
 export const routeNames = {
   /** Only such load balancers have this variable. It holds the options of HAProxy's servers. */
   variable: "HAPROXY_ROUTE_OPTIONS",
@@ -25,7 +25,7 @@ export interface Route {
   readonly servers: readonly string[];
 }
 
-/** What one load balancer shall serve. */
+/** The routes and certificates that one load balancer shall serve. */
 export interface RouteTable {
   readonly routes: readonly Route[];
   /** The id of each domain's certificate. No two domains have the same id. */

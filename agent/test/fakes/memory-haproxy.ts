@@ -89,7 +89,7 @@ export class MemoryHaproxy implements BalancerLine {
       this.servers.get(key) !== false || this.busy.has(key)
         ? "Server still has connections attached to it"
         : done(this.servers.delete(key), "Server deleted."),
-    // Of two entries with the same key, the first counts.
+    // HAProxy uses the first entry if a map has the same key twice.
     "add map": ([, key = "", value = ""]) =>
       done(this.hosts.set(key, this.hosts.get(key) ?? value)),
     "set map": ([, key = "", value = ""]) =>

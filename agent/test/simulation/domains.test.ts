@@ -7,7 +7,7 @@ const apps = ["a", "b", "c", "d"];
 const steady = "steady.example.org";
 const seeds = Array.from({ length: someOf(40) }, (_, seed) => seed + 1);
 
-/** What a client could see at this moment that it must never see. */
+/** Lists the faults that a client of the load balancers could meet at this moment. */
 function faultsOf({ haproxies }: DomainsBench): string[] {
   return [...haproxies.values()].flatMap((haproxy) => {
     if (!haproxy.hasStarted) return [];

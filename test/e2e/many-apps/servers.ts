@@ -1,4 +1,4 @@
-/** What the shop's program knows of the lab: its hosts and its certificate authority. */
+/** Gives the shop's program the lab's hosts and the lab's certificate authority. */
 import { Host } from "@covey/constructs";
 import { Lab } from "../../../scripts/lab/lab";
 

@@ -213,7 +213,7 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     return { ...claim, notAfterMs, problem: this.problemOf(service, domain) ?? problem };
   }
 
-  /** Those of load balancers. Each service reports its own. */
+  /** Lists the problems of load balancers. Each service reports the problems of its own domains. */
   private problems(): RaisedProblem[] {
     return [...this.now().offers.keys()].flatMap((name) => {
       const { node, said } = this.reportsOf(name).find((one) => one.said?.problem) ?? {};

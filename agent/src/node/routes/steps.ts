@@ -28,7 +28,7 @@ export interface Step {
 const silence = /^\s*$/;
 const success = /Success!/;
 
-/** All that is new comes before anything goes, so each domain is served throughout. */
+/** The steps add servers, hosts and certificates before they remove any, so no domain has a gap. */
 export function stepsTo(wanted: Wanted, held: Held): Step[] {
   const backends = backendsFor(wanted.table.routes, held);
   return [

@@ -7,7 +7,10 @@ const { folder, hosts, certificates } = routeNames;
 
 type Serving = Pick<Balancing, "serves_domains" | "listeners" | "https">;
 
-/** Those on the two ports of `https`, or without it the first for HTTP. Others may be private. */
+/**
+ * The listeners on the two ports of `https` serve the domains. Without `https`, the first listener
+ * for HTTP serves them. Other listeners may be private.
+ */
 export function domainListeners({ serves_domains, listeners, https }: Serving): Listener[] {
   // Terraform validates before `mode` has its default.
   const forHttp = serves_domains ? listeners.filter(({ mode }) => mode !== "tcp") : [];

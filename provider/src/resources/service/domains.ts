@@ -20,7 +20,7 @@ const patienceMs = {
   failing: begunWithinMs,
 };
 const pollMs = 250;
-/** As many as end the other service's own wait. */
+/** The deploy of the next service gives up after this many failures, so the hand-over does too. */
 const failuresMax = 3;
 
 export function claimsOfService({ name, domains }: ServicePlan): Claim[] {
