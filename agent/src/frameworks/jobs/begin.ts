@@ -1,9 +1,10 @@
-import type { RunCause, RunRequest } from "../../contract/index";
+import type { RunCause } from "../../contract/index";
 import { type JobSpec, jobLimits } from "../../model/job";
 import { next } from "../../lib/calendar/schedule";
 import { compactTime } from "../../lib/calendar/time";
 import type { Instant } from "../../ports/framework";
 import { explainConstraint } from "../kit/constraints";
+import type { OwnRunRequest } from "../kit/job-owner";
 import { Spread } from "../kit/spread";
 import { dueTimes } from "./due-times";
 import { endRun, stopRun } from "./end";
@@ -84,7 +85,7 @@ export function beginWanted(
     readonly nominalMs: number;
     /** Names the run. undefined: any name. */
     readonly key?: string | undefined;
-    readonly request?: Pick<RunRequest, "args" | "env">;
+    readonly request?: Pick<OwnRunRequest, "args" | "env" | "spec">;
   },
   at: Instant,
 ): Run {
@@ -96,6 +97,7 @@ export function beginWanted(
     ...(cause === "backfill" && { dueMs: at.wallMs }),
     ...(args.length > 0 && { args }),
     ...(Object.keys(env).length > 0 && { env }),
+    ...(request?.spec && { spec: request.spec }),
   };
   begin(state, job, run, { at, queues: true });
   return run;

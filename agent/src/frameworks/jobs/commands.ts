@@ -10,7 +10,6 @@ import {
   oneOffSchema,
   type OneOffView,
   runRequestSchema,
-  type RunRequest,
   type RunView,
   toJobSpec,
 } from "../../contract/index";
@@ -19,6 +18,7 @@ import { api } from "../../contract/routes";
 import type { JobSpec } from "../../model/job";
 import { type Deed, programOf } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
+import type { OwnRunRequest } from "../kit/job-owner";
 import type { JobFigures } from "./metrics";
 import type { JobTrouble } from "./problems";
 
@@ -37,8 +37,9 @@ export interface JobsCommands {
   runs(job: string): Promise<RunView[]>;
   run(job: string, run: string): Promise<RunView>;
   /** Resolves when the run is stored. It waits for earlier runs unless the job may overlap. */
-  startRun(job: string, request: RunRequest): Promise<RunView>;
-  stopRun(job: string, run: string): Promise<RunView>;
+  startRun(job: string, request: OwnRunRequest): Promise<RunView>;
+  /** `why` becomes the run's message. */
+  stopRun(job: string, run: string, why?: string): Promise<RunView>;
   /** Repeats the failed parts of a run that has ended. Jobs that follow it go on when it succeeds. */
   retryRun(job: string, run: string): Promise<RunView>;
   /** Resolves when the master knows the one-off. Nothing of it is stored. */

@@ -114,7 +114,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       runs: (job) => this.runs(job),
       run: (job, run) => this.run(job, run),
       startRun: (job, request) => this.start(job, request),
-      stopRun: (job, run) => this.change(job, () => this.scheduler.stop(job, run)),
+      stopRun: (job, run, why) => this.change(job, () => this.scheduler.stop(job, run, why)),
       retryRun: (job, run) => this.retry(job, run),
       startOneOff: (job, request) => this.startOneOff(job, request),
       oneOff: (job, key) => this.scheduler.oneOffs.ask(job, key, this.now()),

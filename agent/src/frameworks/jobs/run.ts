@@ -61,7 +61,7 @@ export interface Run {
   /** Arguments that the request has added. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The job as it was when the run began, if it has changed since. */
+  /** The job as it was when the run began, if it has changed since, or as its owner has defined this run. */
   spec?: JobSpec;
   /** Why it is being stopped. */
   stop?: string;

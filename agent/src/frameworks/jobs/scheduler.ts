@@ -362,11 +362,11 @@ export class JobsScheduler {
     return this.oneOffs.start(spec, request, at);
   }
 
-  stop(name: string, id: string): RunView {
+  stop(name: string, id: string, why = "a person stopped it"): RunView {
     const job = this.wanted(name);
     const run = job.record.open.find((one) => one.id === id);
     if (!run) throw new ControlError("conflict", `run '${id}' of job '${name}' does not run`);
-    stopRun(this.state, job, run, "a person stopped it");
+    stopRun(this.state, job, run, why);
     return viewRun(name, run);
   }
 

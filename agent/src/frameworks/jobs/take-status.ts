@@ -59,10 +59,11 @@ function takeReadable(
   }
   const { part } = found;
   attempt.endedMs = status.atMs;
-  const explained = job.spec && state.owner()?.explainExit(job.spec, status.exitCode ?? 0);
+  const ranAs = specOf(job, run);
+  const explained = ranAs && state.owner()?.explainExit(ranAs, status.exitCode ?? 0);
   if (explained !== undefined) attempt.message = explained;
   if (attempt.kill !== undefined && run.stop === undefined) attempt.message = attempt.kill;
-  const pauseMs = endAttempt(specOf(job, run), run, part, status);
+  const pauseMs = endAttempt(ranAs, run, part, status);
   if (pauseMs !== undefined) state.retryAfter(part, at.nowMs + pauseMs);
   state.forgetTask(status.taskId);
   return acknowledge(state, status, acknowledged);

@@ -1,5 +1,11 @@
-import type { RunCause } from "../../contract/index";
+import type { RunCause, RunRequest } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
+
+/** Only a framework can define a run: the API's schema has no `spec`. */
+export interface OwnRunRequest extends RunRequest {
+  /** Takes the place of the job's definition in this run. */
+  readonly spec?: JobSpec | undefined;
+}
 
 /** The next attempt of a run. */
 export interface ComingAttempt {
@@ -9,7 +15,7 @@ export interface ComingAttempt {
   /** Attempts of the run that have failed. */
   readonly failures: number;
   /** The run's latest attempts. */
-  readonly earlier: readonly { readonly exitCode?: number }[];
+  readonly earlier: readonly { readonly exitCode?: number; readonly node?: string }[];
   /** How long it has waited for a node. */
   readonly waitedMs: number;
 }
