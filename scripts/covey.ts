@@ -1,8 +1,8 @@
 /** How tests and scripts talk to a cluster: by the command `covey`, or by the API. */
-import type { Backup } from "../agent/src/cli/volumes/backups";
 import { httpsExchange } from "../agent/src/client/index";
 import type { AuditEntry } from "../agent/src/contract/audit";
 import { ApiClient, type Principal } from "../agent/src/contract/index";
+import type { Backup } from "../agent/src/contract/text/backup-list";
 import type { CheckResult } from "../agent/src/model/node/self-test";
 import { attempt, CommandFailed, type CommandOptions, type CommandResult } from "./command";
 import { projectEnvironment } from "./project-environment";

@@ -7,7 +7,7 @@ import {
   Health,
   Size,
 } from "@covey/constructs";
-import type { Backup } from "../../agent/src/cli/volumes/backups";
+import type { Backup } from "../../agent/src/contract/text/backup-list";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";

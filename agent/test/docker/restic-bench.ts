@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { waitFor } from "../../../scripts/wait";
-import { type Backup, parseBackups } from "../../src/cli/volumes/backups";
+import { type Backup, parseBackups } from "../../src/contract/text/backup-list";
 import scripts from "../../src/frameworks/volumes/restic/generated.json";
 import { docker, TestEngine } from "./engine";
 import empty from "./restic-repository.json";

@@ -1,4 +1,5 @@
-import { parseBackups, showBackups } from "./backups";
+import { parseBackups } from "../../contract/text/backup-list";
+import { showBackups } from "./backups";
 
 const lines = [
   "backup 089e9ddf time=2026-03-01T01:00:00.123456789+01:00 volume=db data=- files=0 bytes=0 member=- node=-",
@@ -25,4 +26,16 @@ it("tells an empty list from one whose beginning or end is lost", () => {
     expect(() => parseBackups(part.join("\n"), "aa")).toThrow(
       "of the list of backups have arrived",
     );
+});
+
+it("joins the periods of the same data, and names only times that a restore accepts", () => {
+  const row = (data: string, replays: string): string =>
+    `backup 1a2b3c4d time=2026-03-02T00:00:00Z volume=db data=${data} files=3 bytes=9 member=0 node=n replays=${replays}`;
+  const rows = [row("aa", "60..180.5"), row("aa", "120..180.5"), row("bb", "100..240")];
+  const output = [...rows, row("aa", "600..660.000400"), "backups 4"].join("\n");
+  expect(showBackups(parseBackups(output, "aa")).match(/(?<=reaches ).*/g)).toEqual([
+    "1970-01-01T00:01:00Z to 1970-01-01T00:03:00Z.",
+    "1970-01-01T00:01:40Z to 1970-01-01T00:03:59Z (other data).",
+    "1970-01-01T00:10:00Z to 1970-01-01T00:10:59Z.",
+  ]);
 });

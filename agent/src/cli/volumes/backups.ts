@@ -1,35 +1,24 @@
 /** `covey volumes backups`: a run of the volume's own job reads the repository, and prints the list. */
 import { randomBytes } from "node:crypto";
 import type { ApiClient, VolumeView } from "../../contract/index";
-import { runVariables } from "../../model/volume/run-variables";
+import {
+  type Backup,
+  coveredPeriods,
+  listingEnv,
+  parseBackups,
+  periodInWords,
+} from "../../contract/text/backup-list";
 import { jobsOf } from "../../model/volume/volume";
 import { RunFollower } from "../jobs/follow-run";
 import { cell, table } from "../table";
 import type { Tell } from "./follow";
-
-export interface Backup {
-  readonly id: string;
-  /** ISO 8601. */
-  readonly time: string;
-  /** Without folders. */
-  readonly files: number;
-  readonly bytes: number;
-  /** The name that the volume had. */
-  readonly volume: string;
-  /** The owner of its data. `unknown`: Covey 0.2.0 made it, and recorded none of the fields below. */
-  readonly data: "own" | "other" | "unknown";
-  /** The `uid` of the volume that was backed up. */
-  readonly uid: string | undefined;
-  readonly member: number | undefined;
-  readonly node: string | undefined;
-}
 
 type Client = Pick<ApiClient, "volume" | "startRun" | "findRun" | "logs" | "whyJob">;
 
 /** Oldest first. Throws Error if the repository cannot be read. */
 export async function listBackups(client: Client, name: string, tell: Tell): Promise<Backup[]> {
   const volume = await client.volume(name);
-  const request = { key: randomBytes(4).toString("hex"), env: { [runVariables.list]: "1" } };
+  const request = { key: randomBytes(4).toString("hex"), env: listingEnv };
   const parts: Record<"stdout" | "stderr", Uint8Array[]> = { stdout: [], stderr: [] };
   const run = await new RunFollower(client, await client.startRun(readerOf(volume), request), {
     streams: ["stdout", "stderr"],
@@ -53,28 +42,6 @@ function readerOf({ spec: { name, backup, restoreFrom }, declared }: VolumeView)
   );
 }
 
-/** Reads the output of `list.sh`. Throws Error if a part is missing. */
-export function parseBackups(output: string, ownUid: string): Backup[] {
-  const backups = [...output.matchAll(/^backup (\w+) (.*)$/gm)].map(([, id = "", pairs = ""]) => {
-    const field = (key: string): string | undefined =>
-      new RegExp(`(?:^| )${key}=(?!-(?: |$))(\\S+)`).exec(pairs)?.[1];
-    const [uid, member] = [field("data"), field("member")];
-    return {
-      id,
-      time: new Date(field("time") ?? "").toISOString(),
-      files: Number(field("files")),
-      bytes: Number(field("bytes")),
-      volume: field("volume") ?? "",
-      data: uid === undefined ? "unknown" : uid === ownUid ? "own" : "other",
-      uid,
-      member: member === undefined ? undefined : Number(member),
-      node: field("node"),
-    } satisfies Backup;
-  });
-  if (output.split("\n").includes(`backups ${backups.length}`)) return backups;
-  throw new Error(`only ${backups.length} lines of the list of backups have arrived: try again`);
-}
-
 export function showBackups(backups: readonly Backup[]): string {
   if (backups.length === 0) return "the repository has no backup of this volume\n";
   const rows = backups.map((one) => [
@@ -84,7 +51,11 @@ export function showBackups(backups: readonly Backup[]): string {
   const note = backups.some(({ data }) => data !== "own")
     ? "Backups of other or unknown data are never pruned.\n"
     : "";
-  return table(["ID", "TIME", "SIZE", "FILES", "VOLUME", "MEMBER", "NODE", "DATA"], rows) + note;
+  const periods = coveredPeriods(backups).map(
+    (period) => `A restore with --time reaches ${periodInWords(period)}.\n`,
+  );
+  const titles = ["ID", "TIME", "SIZE", "FILES", "VOLUME", "MEMBER", "NODE", "DATA"];
+  return table(titles, rows) + note + periods.join("");
 }
 
 function dataWords({ data, uid }: Backup): string {

@@ -6,7 +6,11 @@
 # COVEY_RESTORED: the data came from a backup.
 # COVEY_FORCE: the operator accepts a new repository and an empty copy.
 # COVEY_SOURCE_MEMBER, COVEY_SOURCE_NODE: where the files come from.
-: "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}"
+# COVEY_LOG: the volume archives a log. "whole": the archive must continue the last backup's. "any": it need not.
+# COVEY_NO_PRUNE: a drill reads the repository, so the next run forgets the old backups.
+: "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}" "${COVEY_LOG:=}" "${COVEY_NO_PRUNE:=}"
+# The snapshot was taken before this container started.
+snapshot_by=$(($(date +%s) + 1))
 force="'${COVEY_FORCE_COMMAND:-covey volumes backup $VOLUME --force}'"
 
 # Runs restic, and waits while the repository is locked. Restic calls a lock stale if its process on
@@ -55,7 +59,7 @@ others=$(awk -v data="$COVEY_DATA" '$4 != data' /tmp/backups | grep -c . || true
 # After an upgrade, the previous backup is one without an identity.
 if [ -s /tmp/own ] || [ -z "$COVEY_HAD_BACKUP" ]; then cat /tmp/own; else backups_of -; fi |
   sed -n 1p | with_sizes >/tmp/previous
-read -r _ _ _ _ last_number last_files _ last_member last_node anew </tmp/previous || anew=$others
+read -r _ _ _ _ last_number last_files _ last_member last_node anew last_log _ </tmp/previous || anew=$others
 if [ "${last_number:--}" = - ]; then last_number=0; fi
 # Data that began empty beside other backups is marked, so that no restore takes it for their sequel.
 case $anew in
@@ -77,6 +81,19 @@ if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ]; then
   echo "The volume has become empty. Its backups with files are kept, and the newest has $last_files."
 fi
 
+# docs/guides/drills.md describes the manifest. A member that does not archive yet has none.
+log=
+if [ -n "$COVEY_LOG" ] && grep -Eqsx '[0-9a-z-]+ [0-9]+ [0-9]+ [0-9]+(\.[0-9]+)?' /data/archive/manifest; then
+  read -r line first last until </data/archive/manifest || true
+  log=,log-${snapshot_by}_${line}_${first}_${last}_$until
+  reached=$(echo "${last_log:--}" | awk -F _ -v line="$line" '$2 == line { print $4 }')
+  if [ -n "$reached" ] && [ "$first" -gt $((reached + 1)) ]; then
+    gap="The archive begins with segment $first, but that of the last backup ends with $reached."
+    if [ "$COVEY_LOG" = whole ]; then fail 80 "$gap Another member may have the segments between them."; fi
+    echo "$gap No restore reaches the time between the two backups."
+  fi
+fi
+
 # A master of Covey 0.2.0 gives no identity. Such a run forgets nothing.
 identity=${COVEY_DATA:+,data-$COVEY_DATA}
 run="run-$COVEY_RUN-$COVEY_ATTEMPT$identity"
@@ -89,12 +106,12 @@ read_back() {
 read_back tar || { echo "Reading the backup again, as a zip archive." && read_back zip; }
 source="member-${COVEY_SOURCE_MEMBER:-0},node-${COVEY_SOURCE_NODE:-}"
 locking tag --host "$VOLUME" --tag "$run" \
-  --set "verified$identity,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$anew"
+  --set "verified$identity,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$anew$log"
 
 # An empty backup never takes the place of one with files.
 awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) '$6 == 0 || room-- <= 0 { print $1 }' /tmp/own |
   cat - /tmp/unverified >/tmp/spent
-if [ -s /tmp/spent ]; then
+if [ -s /tmp/spent ] && [ -z "$COVEY_NO_PRUNE" ]; then
   # shellcheck disable=SC2046 # Each id is one argument.
   locking forget --quiet --prune $(cat /tmp/spent)
 fi

@@ -26,7 +26,7 @@ function tag(name) { return after(tags, "\"" name "-", "\"") }
     }
     number = data[i] == "-" ? "-" : tag("number")
     row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " number \
-      " " files " " bytes " " tag("member") " " tag("node") " " tag("anew")
+      " " files " " bytes " " tag("member") " " tag("node") " " tag("anew") " " tag("log")
   }
 }
 END { for (i = 2; i <= count; i++) if (named[i] || (i in row && data[i] in related)) print row[i] }

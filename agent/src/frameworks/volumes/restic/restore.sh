@@ -3,10 +3,27 @@
 #
 # BACKUP: an id, or "latest".
 # COVEY_OWN_DATA: the volume's node or cluster is gone, so "latest" means the data that the volume had.
-: "${BACKUP:?}"
+# COVEY_RESTORE_TIME, COVEY_RESTORE_SECONDS: in place of BACKUP. The last backup before that time is restored,
+#   and the archives of the next ones go to /data/replay/1, /data/replay/2 and so on.
+: "${BACKUP:=}" "${COVEY_RESTORE_TIME:=}"
+sequels=
 
 opens || fail 70 "The repository does not open."
-if [ "$BACKUP" = latest ]; then
+if [ -n "$COVEY_RESTORE_TIME" ]; then
+  read_backups
+  chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" "$(cat ./at-time.awk)" /tmp/backups)
+  if [ -z "$chain" ]; then
+    awk '$12 != "-" && !seen[$12]++ { printf "%.0f %.0f\n", $11, int($12) }' /tmp/backups |
+      while read -r from until; do
+        echo "The backups cover $(date -u -d "@$from" +%FT%TZ) to $(date -u -d "@$until" +%FT%TZ)."
+      done
+    fail 79 "No backup of '$VOLUME' covers $COVEY_RESTORE_TIME. For a later time than the last backup, back up first."
+  fi
+  if [ "$chain" = ambiguous ]; then
+    fail 76 "Backups of '$VOLUME' with different data cover $COVEY_RESTORE_TIME. Name one by its id."
+  fi
+  backup=${chain%% *} sequels=${chain#* }
+elif [ "$BACKUP" = latest ]; then
   read_backups
   with_sizes </tmp/backups >/tmp/sized
   show </tmp/sized
@@ -34,5 +51,13 @@ case $options in *--exclude-xattr*) set -- "$@" --exclude-xattr security.selinux
 
 find /data -mindepth 1 -maxdepth 1 -exec rm -rf {} +
 restic restore --no-lock --verify --target / "$@" "$backup"
+number=0
+if [ -n "$sequels" ]; then rm -rf /data/archive /data/replay; fi
+for sequel in $sequels; do
+  number=$((number + 1))
+  restic restore --no-lock --verify --target /data/replay/next --include /data/archive "$@" "$sequel"
+  mv /data/replay/next/data/archive "/data/replay/$number"
+  rm -rf /data/replay/next
+done
 sync -f /data
-echo "Restored backup $backup."
+echo "Restored backup $backup${sequels:+, and the archives of $sequels}."
