@@ -7,7 +7,10 @@ import { readable } from "./literal";
 import { type Backup, backupConfig } from "./volume";
 
 /** Where and when the cluster backs itself up. */
-export interface ClusterBackup extends Omit<Backup, "check" | "before" | "after"> {
+export interface ClusterBackup extends Omit<
+  Backup,
+  "check" | "before" | "after" | "drill" | "pointInTime"
+> {
   /** Which nodes may run restic. Such a node sees the join key. @default any node */
   readonly constraints?: readonly Constraint[];
 }

@@ -35,7 +35,15 @@ export { jobUnits, memberUnits, volumeUnits } from "./units";
 export { loginInUrl } from "./uses";
 export type { Linkable, Usable } from "./uses";
 export { DataVolume } from "./volume";
-export type { Backup, DataVolumeProps, Interval, Repository, VolumeStorage } from "./volume";
+export type {
+  Backup,
+  DataVolumeProps,
+  Drill,
+  Interval,
+  Repository,
+  RestoreSource,
+  VolumeStorage,
+} from "./volume";
 export { atLeast } from "./workload";
 export type { Artifact, VolumeMount, WorkloadProps } from "./workload";
 export { inFull } from "./written";

@@ -35,6 +35,7 @@ export const backupUnits: Units<Backup> = {
   memory: "size",
   every: "time",
   notify: jobUnits.notify,
+  drill: { every: "time", timeout: "time" },
 };
 
 /** For `inFull`, in a system that takes a volume's props, such as `backup`. */

@@ -49,6 +49,43 @@ export interface Backup extends Repository, Pick<JobProps, "notify"> {
   readonly before?: readonly string[];
   /** Runs there after the snapshot. @default none */
   readonly after?: readonly string[];
+  /**
+   * Regularly restores the newest backup into a second copy, checks that copy, and discards it.
+   * @default no drills
+   */
+  readonly drill?: Drill;
+  /**
+   * For authors of systems: the volume's program archives its log, so a restore can go to any time.
+   * For PostgreSQL, set `pointInTime` of `addPostgres` instead.
+   * @default false
+   */
+  readonly pointInTime?: boolean;
+}
+
+export interface Drill {
+  /** When a drill is due. The first is due after the first backup. @default on Sundays at midnight, UTC */
+  readonly every?: Interval | Schedule;
+  /**
+   * Checks the restored copy, in a container like those of the volume's service, but without a network.
+   * The drill fails unless it exits with 0.
+   * @default none
+   */
+  readonly command?: readonly string[];
+  /** The drill fails if the restore or a check runs longer. @default 6 hours */
+  readonly timeout?: Duration;
+}
+
+export interface RestoreSource extends Repository {
+  /** The volume that was backed up. @default one with the same name */
+  readonly volume?: string;
+  /** The id of one of its backups. @default "latest" */
+  readonly backup?: string;
+  /**
+   * In place of `backup`: the data as it was at this time, such as `"2027-01-05T14:03:00Z"`. The backups
+   * must have been made with `pointInTime`.
+   * @default none
+   */
+  readonly time?: string;
 }
 
 /** A storage that several nodes reach, such as the result of `addCeph`. */
@@ -118,7 +155,7 @@ export interface DataVolumeProps {
    * A new volume starts with this backup: by default the latest of a volume with the same name.
    * @default it starts empty
    */
-  readonly restoreFrom?: Repository & { readonly volume?: string; readonly backup?: string };
+  readonly restoreFrom?: RestoreSource;
   /** The reaction when its node is declared gone. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
   /** Whether a destroy keeps the data. @default "keep" */
@@ -167,7 +204,7 @@ export class DataVolume extends Construct {
       ...(restoreFrom && {
         restoreFrom: {
           ...repositoryConfig(restoreFrom),
-          ...given(restoreFrom, "volume", "backup"),
+          ...given(restoreFrom, "volume", "backup", "time"),
         },
       }),
     };
@@ -202,14 +239,25 @@ function repositoryConfig(place: Repository) {
 }
 
 export function backupConfig(backup: Backup): VolumeBackup {
-  const { every, notify } = backup;
-  const schedule = every instanceof Schedule ? every : every && Schedule.every(durationOf(every));
+  const { every, notify, drill } = backup;
   return {
     ...repositoryConfig(backup),
-    ...given(backup, "keep", "check", "before", "after"),
-    ...(schedule && { schedule: schedule.text, ...given(schedule, "timeZone") }),
+    ...given(backup, "keep", "check", "before", "after", "pointInTime"),
+    ...scheduleConfig(every),
     ...(notify && { notify: notifyConfig(notify) }),
+    ...(drill && {
+      drill: {
+        ...scheduleConfig(drill.every),
+        ...given(drill, "command"),
+        ...(drill.timeout && { timeoutMs: drill.timeout.toMilliseconds() }),
+      },
+    }),
   };
+}
+
+function scheduleConfig(every: Backup["every"]) {
+  const schedule = every instanceof Schedule ? every : every && Schedule.every(durationOf(every));
+  return schedule && { schedule: schedule.text, ...given(schedule, "timeZone") };
 }
 
 function durationOf(interval: Interval): Duration {

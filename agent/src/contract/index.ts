@@ -190,6 +190,7 @@ export { fillingOffered, jobsOf, volumeInputFields } from "../model/volume/volum
 export type { VolumeInput } from "../model/volume/volume";
 export { volumeActionSchema, volumeSchema } from "./volume";
 export type {
+  DrillView,
   ParsedVolume,
   VolumeAction,
   VolumeMemberView,

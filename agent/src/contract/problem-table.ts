@@ -213,6 +213,26 @@ const rows = {
       page: "guides/backups",
       alert: { sameAs: "backup-fails" },
     },
+    "log-gap": {
+      meaning:
+        "The last backup is stored, but no member had the whole log since the one before. No restore reaches the time between them.",
+      remedy:
+        "If the archive has overflowed, enlarge it or back up more often. `covey volumes backup NAME` ends the problem.",
+      page: "systems/postgres-recovery",
+    },
+    "drill-fails": {
+      meaning:
+        "The last drill could not restore the newest backup, or a check refused the copy. Its alert also stands for the failure of the job `restore-NAME`.",
+      remedy:
+        "Remove the cause that `covey logs restore-NAME` shows. Then run `covey run backup-NAME` and `covey volumes drill NAME`.",
+      page: "guides/drills",
+    },
+    "drill-overdue": {
+      meaning: "A drill has been due for a day, or beyond the next time of its schedule.",
+      remedy: "Make the room that the message names, then run `covey volumes drill NAME`.",
+      page: "guides/drills",
+      alert: { sameAs: "drill-fails" },
+    },
   },
   image: {
     lost: {

@@ -1,5 +1,6 @@
 import type { VolumeMount } from "../model/volume/mount";
 import type { VolumeInput } from "../model/volume/volume";
+import { readZonedTime, zonedTimePattern } from "../model/volume/zoned-time";
 import { scheduleProblem } from "../lib/calendar/schedule";
 import { isFilter } from "./everywhere";
 import { type RuleProblem, within } from "./rule";
@@ -40,7 +41,25 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
       "take only LIKE, UNLIKE, or CLUSTER with a value: spread members by the constraints of their service",
     ),
     ...within("backup", backupProblems(backup)),
-    ...within("restoreFrom", sftpProblems(restoreFrom)),
+    ...within("backup", within("drill", timeProblems(backup?.drill))),
+    ...within("restoreFrom", sourceProblems(restoreFrom)),
+  ];
+}
+
+function sourceProblems(source: VolumeInput["restoreFrom"]): RuleProblem[] {
+  const { time, backup = "latest" } = source ?? {};
+  return [
+    ...sftpProblems(source),
+    ...problemIf(
+      time !== undefined && backup !== "latest",
+      "time",
+      `chooses the backup itself, but backup is '${backup}': leave out one of the two`,
+    ),
+    ...problemIf(
+      time !== undefined && zonedTimePattern.regex.test(time) && !readZonedTime(time),
+      "time",
+      `is '${time ?? ""}', which the calendar does not have: correct its day, hour or zone`,
+    ),
   ];
 }
 
@@ -73,8 +92,10 @@ export function backupProblems(backup: VolumeInput["backup"]): RuleProblem[] {
   return [...sftpProblems(backup), ...timeProblems(backup)];
 }
 
-function timeProblems(backup: VolumeInput["backup"]): RuleProblem[] {
-  const { schedule, timeZone } = backup ?? {};
+function timeProblems(
+  times: Partial<Record<"schedule" | "timeZone", string | undefined>> | undefined,
+): RuleProblem[] {
+  const { schedule, timeZone } = times ?? {};
   const problem = schedule === undefined ? undefined : scheduleProblem({ schedule, timeZone });
   return problem ? [{ path: [problem.field], message: problem.message }] : [];
 }

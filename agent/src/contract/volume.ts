@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { membersMax } from "../model/volume/mount";
-import type { Copy, Move, OldCopy } from "../model/volume/record";
+import type { Copy, Move, OldCopy, Restored } from "../model/volume/record";
 import {
   backupPattern,
   dockerVolumePattern,
@@ -8,6 +8,7 @@ import {
   volumeInputFields,
   type VolumeSpec,
 } from "../model/volume/volume";
+import { readZonedTime, zonedTimePattern } from "../model/volume/zoned-time";
 import { type ParsedOf, schemaOf } from "./from-definition";
 import { withRule } from "./rule";
 import type { Report } from "./service";
@@ -40,6 +41,13 @@ export const volumeActionSchema = z.discriminatedUnion("action", [
     member,
     id: z.string().regex(backupPattern.regex, `must be ${backupPattern.rule}`),
   }),
+  z.strictObject({
+    action: z.literal("restore-time"),
+    member,
+    time: z.string().refine(readZonedTime, `must be ${zonedTimePattern.rule}`),
+  }),
+  /** Restores the newest backup into a second copy, checks it, and discards it. */
+  z.strictObject({ action: z.literal("drill"), member }),
   z.strictObject({ action: z.literal("delete-copy"), member, id: word }),
   /** Only for a volume that is not declared any more. */
   z.strictObject({ action: z.literal("delete-data"), member }),
@@ -131,4 +139,22 @@ export interface VolumeView {
   readonly backupError: string | undefined;
   /** Two times of the schedule, and at least an hour, have passed without a backup. */
   readonly isBackupOld?: true;
+  /** The last backup is stored, but no member had the whole log since the one before. */
+  readonly hasLogGap?: true | undefined;
+  /** The last restore or drill that has worked. */
+  readonly lastRestore?: Restored | undefined;
+  readonly drill?: DrillView | undefined;
+}
+
+export interface DrillView {
+  /** What the drill does at present. undefined: none runs. */
+  readonly doing?: string | undefined;
+  /** Why the last drill failed. undefined: it has passed, or none has ended. */
+  readonly failure?: string | undefined;
+  /** Why the drill that was tried last came to no result. */
+  readonly postponed?: string | undefined;
+  /** Since when the schedule asks for a drill, calendar time. */
+  readonly dueMs?: number | undefined;
+  /** It has been due for a day, or for an hour and beyond the schedule's next time. */
+  readonly isOverdue?: true | undefined;
 }

@@ -3,6 +3,7 @@
  * docs/decisions/0050. As those in volume-rules.ts, they are held against what containers and disks do.
  */
 import type { Volume } from "../../src/model/volume/record";
+import { runVariables } from "../../src/model/volume/run-variables";
 
 /** A container's use of one copy. */
 type Use = Readonly<Record<"volume" | "task" | "key" | "source", string>>;
@@ -12,6 +13,8 @@ export class RestoreRules {
   readonly dismissed = new Set<string>();
   /** By the task of a restore job that has run to its end: the rows that it wrote. */
   private readonly filled = new Map<string, number>();
+  /** Copies that restic has filled. */
+  private readonly restored = new Set<string>();
   /** Restores on whose data a task has started. */
   private readonly begun = new Set<string>();
   /** Copies that a task has had. */
@@ -24,7 +27,15 @@ export class RestoreRules {
     private readonly volumeOf: (name: string) => Volume | undefined,
   ) {}
 
-  jobFilled(task: string, rows: number): void {
+  /** A restore to a time is proven only by its replay, and a drill never replaces any data. */
+  runSucceeded({ task, source }: Use, env: Readonly<Record<string, string>>, rows: number): void {
+    const isCheck = runVariables.check in env;
+    if (this.served.has(source))
+      this.broken.push(`data rule 1: ${task} changes copy ${source}, which a service has had`);
+    if (isCheck && !this.restored.has(source))
+      this.broken.push(`data rule 4: ${task} checks copy ${source}, which restic has not filled`);
+    this.restored.add(source);
+    if (runVariables.drill in env || (runVariables.time in env && !isCheck)) return;
     this.filled.set(task, rows);
   }
 

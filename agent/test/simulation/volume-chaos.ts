@@ -1,18 +1,20 @@
-/** Volumes under all faults of the cluster's simulation, while people move, restore, update and drain. */
+/** Volumes under all faults of the cluster's simulation, while people move, restore, drill, update and drain. */
+import type { VolumeAction } from "../../src/contract/index";
 import { applyFault, type Fault, mend, planFaults } from "./chaos-faults";
 import type { ChaosOutcome } from "./chaos-run";
 import { mounting, VolumeCluster } from "./volume-cluster";
 
 const rounds = 4;
 const faultsPerRound = 12;
+const checking = { COVEY_CHECK_COPY: '["true"]' };
 
 /**
  * One has two volumes, one has members, and two have volumes on a shared storage. Two jobs take turns
  * with a further volume.
  */
 const services = [
-  mounting("db", ["data", "log"]),
-  mounting("trio", ["trio"], { instances: 3 }),
+  mounting("db", ["data", "log"], { env: checking }),
+  mounting("trio", ["trio"], { instances: 3, env: checking }),
   mounting("site", ["site"]),
   mounting("web", ["uploads"], { instances: 2 }),
 ];
@@ -26,10 +28,10 @@ const asking = { mayStop: agreeing, beforeStop: agreeing };
 type Wish = (cluster: VolumeCluster, fault: Fault) => Promise<unknown>;
 
 /** A volume whose node is away may give up its data at once, so only others are restored. */
-function restoring(name: string): Wish {
+function restoring(name: string, action: VolumeAction): Wish {
   return async (cluster) => {
     if (cluster.member(name).state !== "claimed") return;
-    await cluster.volumes.actOnVolume(name, { action: "restore-backup", id: "latest" });
+    await cluster.volumes.actOnVolume(name, action);
   };
 }
 
@@ -49,7 +51,13 @@ const wishes: readonly Wish[] = [
   ({ world }, { node }) =>
     Promise.resolve(world.machine(node)).then(({ volumes }) => volumes.clients.clear()),
   ({ rules }) => Promise.resolve((rules.storage.isDown = !rules.storage.isDown)),
-  ...["data", "trio", "site"].map(restoring),
+  ...["data", "trio", "site"].flatMap((name) => [
+    restoring(name, { action: "restore-backup", id: "latest" }),
+    restoring(name, { action: "drill" }),
+  ]),
+  ...["data", "trio"].map((name) =>
+    restoring(name, { action: "restore-time", time: "2027-01-05T14:03:00Z" }),
+  ),
   ...["backup-data", "backup-site", "fill", "empty"].map(
     (job): Wish =>
       ({ jobs }) =>
@@ -86,7 +94,7 @@ export async function runVolumeChaos(
 
 async function deploy(cluster: VolumeCluster): Promise<void> {
   cluster.rules.backups.set("trio", 5000);
-  await cluster.declare("data", { backup });
+  await cluster.declare("data", { backup: { ...backup, drill: { command: ["true"] } } });
   await cluster.declare("log");
   await cluster.declare("spool");
   await cluster.declare("site", { storage, backup });

@@ -143,6 +143,7 @@ export class VolumeCluster {
                 problem ?? !["claimed", "free", "pending", "kept"].includes(state),
             ),
           ),
+        ...this.volumes.volumes().flatMap(({ drill }) => drill?.doing ?? []),
         ...this.rules.remains(),
       ];
       if (open.length > 0) throw new Error(JSON.stringify(open));

@@ -6,6 +6,7 @@ import { storedVolumes } from "../../src/frameworks/kit/volume-places";
 import { taskLabels } from "../../src/model/task/task-labels";
 import type { VolumeOrder } from "../../src/model/volume/order";
 import { copiesOf, type Member, recordedCopies } from "../../src/model/volume/record";
+import { runVariables } from "../../src/model/volume/run-variables";
 import { MemoryStorage } from "../fakes/memory-storage";
 import type { Machine } from "./cluster-machine";
 import type { ClusterWorld } from "./cluster-world";
@@ -39,6 +40,8 @@ export class VolumeRules {
   readonly confirmed = new Map<string, { rows: number; readonly source: string }>();
   /** By volume: the rows in its last backup. */
   readonly backups = new Map<string, number>();
+  /** `system` or `own`: these checks refuse every restored copy. */
+  readonly failingChecks = new Set<string>();
   /** Volumes whose present data an operator has given up. */
   readonly givenUp = new Set<string>();
   /** `VOLUME/MEMBER` of the members that an operator has replaced. */
@@ -265,7 +268,7 @@ export class VolumeRules {
     }
   }
 
-  /** Stands in for restic. */
+  /** Stands in for restic, and for the checks of a restored copy. */
   private jobEnds(use: Use): void {
     const { machine, task, job = "", volume, source, key } = use;
     if (!this.mounts().some((one) => one.task === task)) return;
@@ -278,12 +281,19 @@ export class VolumeRules {
       this.restores.backedUp(use, saved, this.confirmed.has(key));
       this.backups.set(volume, saved);
     }
-    const rows = isFilling(use) ? this.backups.get(volume) : null;
-    if (typeof rows === "number") {
-      this.dataOf(machine, source).set(source, rows);
-      this.restores.jobFilled(task, rows);
-    }
-    machine.engine.exit(task, { exitCode: rows === undefined ? 1 : 0 });
+    const works = !isFilling(use) || this.fillOrCheck(use);
+    machine.engine.exit(task, { exitCode: works ? 0 : 1 });
+  }
+
+  /** Returns whether the run succeeds. */
+  private fillOrCheck(use: Use): boolean {
+    const { machine, volume, source, env } = use;
+    const check = env[runVariables.check];
+    const rows = this.backups.get(volume);
+    if (rows === undefined || this.failingChecks.has(check ?? "")) return false;
+    this.dataOf(machine, source).set(source, rows);
+    this.restores.runSucceeded(use, env, rows);
+    return true;
   }
 
   private touching(what: string, id: string, on: Machine): void {

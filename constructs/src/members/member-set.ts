@@ -61,6 +61,12 @@ export interface MemberDefinition
    * @default none
    */
   readonly chosenPorts?: readonly (readonly [number, number] | "ephemeral")[];
+  /**
+   * Opens a restored copy of the volume, in a member's container without a network. A drill fails
+   * unless it exits with 0. With `COVEY_RESTORE_TIME` it replays the log up to that time.
+   * @default only restic checks the files
+   */
+  readonly checkCopy?: readonly string[];
   /** These are deployed before the members, and destroyed after them. @default none */
   readonly after?: readonly (MemberSet | Service)[];
   /** Time from the signal TERM, which asks a member to end, to KILL. @default 60000 */
@@ -156,7 +162,8 @@ export class MemberSet {
   #serviceProps(props: MemberProps, definition: MemberDefinition): ServiceProps {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
-    const { passwords: _passwords, after: _after, formerImages, chosenPorts, ...service } = more;
+    const { passwords: _passwords, after: _after, formerImages, ...withOwn } = more;
+    const { chosenPorts, checkCopy, ...service } = withOwn;
     return {
       killGraceMs: 60_000,
       ...service,
@@ -165,11 +172,8 @@ export class MemberSet {
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
       network: "host",
-      ...(chosenPorts && {
-        env: {
-          ...service.env,
-          COVEY_CHOSEN_PORTS: chosenPorts.map((one) => choiceOf(this.title, one)).join(),
-        },
+      ...((chosenPorts ?? checkCopy) && {
+        env: { ...service.env, ...variablesForAgents(this.title, definition) },
       }),
       secrets: { ...service.secrets, ...this.#passwords },
       files: {
@@ -218,6 +222,17 @@ function withRename(title: string, props: MemberProps, all: MemberDefinition): M
     start: ["sh", "-c", `sh ${script} && exec "$@"`, "sh", ...rest.start],
     env: { ...rest.env, RENAMED_FROM: props.renamedFrom },
     files: { ...rest.files, [script]: File.program(afterRename) },
+  };
+}
+
+function variablesForAgents(
+  title: string,
+  { chosenPorts, checkCopy }: MemberDefinition,
+): Record<string, string> {
+  const ports = chosenPorts?.map((one) => choiceOf(title, one));
+  return {
+    ...(ports && { COVEY_CHOSEN_PORTS: ports.join() }),
+    ...(checkCopy && { COVEY_CHECK_COPY: JSON.stringify(checkCopy) }),
   };
 }
 

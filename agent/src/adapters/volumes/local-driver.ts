@@ -84,6 +84,7 @@ export class LocalDriver implements VolumeDriver {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await syncFolder(this.options.root);
     if (adopted !== undefined) return "directory";
+    if (order.needsRoom) await needRoom(folder, sizeMiB);
     const form = await chooseForm(wanted, folder);
     await forms[form].make(folder, sizeMiB);
     const data = await forms[form].mount(folder);

@@ -46,14 +46,19 @@ export function isHidden(problem: StandingProblem, present: ReadonlyMap<string, 
   return present.has(problemKey({ ...problem, cause: "lost" }));
 }
 
-/** By `alertKey`. The problem of a volume's backup stands for that of the job which makes it. */
+/** By `alertKey`. The problem of a volume's backup or drill stands for that of its job. */
 export function distinct(problems: readonly StandingProblem[]): Map<string, StandingProblem> {
-  const backups = problems.filter((one) => is(one, "volume", "backup-fails"));
-  const jobs = new Set(backups.map(({ name }) => `job ${jobsOf(name).backup} failed`));
+  const jobs = new Set(problems.flatMap(jobBehind).map((job) => `job ${job} failed`));
   const byKey = new Map<string, StandingProblem>();
   for (const problem of problems) {
     const key = alertKey(problem);
     if (!jobs.has(key) && !byKey.has(key)) byKey.set(key, problem);
   }
   return byKey;
+}
+
+function jobBehind(problem: StandingProblem): string[] {
+  const { backup, restore } = jobsOf(problem.name);
+  if (is(problem, "volume", "backup-fails")) return [backup];
+  return is(problem, "volume", "drill-fails") ? [restore] : [];
 }

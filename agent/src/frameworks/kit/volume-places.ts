@@ -150,10 +150,10 @@ export class VolumeNeed {
   /** A move waits for running jobs, so no further one starts when it is ready to finish. */
   explainForJob(candidate: Candidate, job: string): string | undefined {
     for (const { volume } of this.uses) {
-      const { copy } = volume.states[0]?.staged ?? {};
+      const { copy, drill } = volume.states[0]?.staged ?? {};
       const { backup, restore } = jobsOf(volume.name);
-      // A backup would prune the repository while the restore reads it.
-      if (copy && job === backup) return `volume '${volume.name}' is being restored`;
+      // A backup would prune the repository while the restore reads it. During a drill it does not prune.
+      if (copy && !drill && job === backup) return `volume '${volume.name}' is being restored`;
       if (copy && job === restore)
         return copy.node === candidate.node ? undefined : `it restores to node ${copy.node}`;
     }

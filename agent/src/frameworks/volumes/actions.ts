@@ -3,6 +3,7 @@ import type { VolumeAction } from "../../contract/index";
 import {
   advanced,
   type Copy,
+  isStaging,
   localMiB,
   type Member,
   titleOf,
@@ -11,6 +12,7 @@ import {
 } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
 import type { DiskAccount } from "./disk-account";
+import { requestDrill } from "./drills";
 import { requestMove } from "./move-request";
 import { type Registry, withMember } from "./registry";
 import { renewed } from "./replacement";
@@ -44,7 +46,10 @@ export function act(
   const subject = { registry, account, volume, ...memberOf(volume, asked) };
   const { number } = subject;
   if (asked.action === "restore-backup")
-    return [requestRestore(registry, account, volume, asked.id)];
+    return [requestRestore(registry, account, volume, { backup: asked.id })];
+  if (asked.action === "restore-time")
+    return [requestRestore(registry, account, volume, { backup: "", time: asked.time })];
+  if (asked.action === "drill") return [requestDrill(registry, account, volume)];
   if (asked.action === "restore-copy") return [restoreCopy(subject, asked.id)];
   if (asked.action === "move")
     return requestMove(registry, account, {
@@ -58,11 +63,13 @@ export function act(
   ];
 }
 
+const ofWhole = ["restore-backup", "restore-time", "drill"] as const;
+
 function memberOf(
   { name, states }: Volume,
   asked: VolumeAction,
 ): Pick<Subject, "number" | "member"> {
-  const isWhole = asked.action === "restore-backup";
+  const isWhole = ofWhole.some((action) => action === asked.action);
   if (isWhole && asked.member)
     throw new ControlError("invalid", `a backup restores all of volume '${name}': name no member`);
   const owner = states.findIndex(
@@ -79,7 +86,7 @@ function memberOf(
 
 type OfMember = Exclude<
   VolumeAction["action"],
-  "move" | "delete-data" | "restore-backup" | "restore-copy"
+  "move" | "delete-data" | "restore-copy" | (typeof ofWhole)[number]
 >;
 
 const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
@@ -174,8 +181,8 @@ function named<T extends { readonly id: string }>(
 }
 
 function reachable(subject: Subject): Copy {
-  const { copy, fresh, staged } = subject.member;
-  if (staged) throw refusal(subject, "is being restored: try again afterwards");
+  const { copy, fresh } = subject.member;
+  if (isStaging(subject.member)) throw refusal(subject, "is being restored: try again afterwards");
   if (copy?.mark && !fresh && subject.registry.master.isAttached(copy.node)) return copy;
   throw refusal(
     subject,

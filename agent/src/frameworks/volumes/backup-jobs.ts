@@ -13,7 +13,7 @@ import scripts from "./restic/generated.json";
 
 type Script = Exclude<keyof typeof scripts, "common">;
 
-type Repository = Omit<NonNullable<ParsedVolume["restoreFrom"]>, "volume" | "backup">;
+type Repository = Omit<NonNullable<ParsedVolume["restoreFrom"]>, "volume" | "backup" | "time">;
 
 /** `digest`: as `FrameworkRequest.digest`. */
 export function backupJobs(
@@ -26,15 +26,15 @@ export function backupJobs(
   const restoring = { volumes: [mount], overlap: "allow" } as const;
   const jobs: JobInput[] = [];
   if (backup) {
-    const { schedule, timeZone, notify, keep } = backup;
+    const { schedule, timeZone, notify, keep, pointInTime } = backup;
     jobs.push(
       {
         ...resticJob(names.backup, backup, "backup", { VOLUME: name, KEEP: String(keep) }),
         schedule,
         timeZone,
         notify,
-        // Each member gets a turn.
-        retries: Math.max(2, members - 1),
+        // Each member gets a turn. If all lack a part of the log, one gets another.
+        retries: Math.max(2, pointInTime ? members : members - 1),
         mayRepeat: true,
         volumes: [{ ...mount, snapshot: true }],
       },

@@ -7,6 +7,7 @@ import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { AttemptPlan, ComingAttempt, JobOwner } from "../kit/job-owner";
 import { hasBackedUp, repositoryOf, running } from "./backup-jobs";
 import { findJob } from "./declaration";
+import { acceptsGap, logGapCode } from "./log-gaps";
 import type { Registry } from "./registry";
 
 /** How long a run waits for a source. A scheduled run outlasts a reboot; a person wants an answer. */
@@ -27,9 +28,12 @@ export const failures: Readonly<Record<number, (name: string) => string>> = {
   74: (name) => `there is no such backup: 'covey volumes backups ${name}' lists them`,
   75: (name) => `the backup is empty: 'covey volumes backups ${name}' lists the others`,
   76: (name) =>
-    `the backups hold different data, so 'latest' is ambiguous: name one that 'covey volumes backups ${name}' lists`,
+    `the backups hold different data, so 'latest' or a time is ambiguous: name one that 'covey volumes backups ${name}' lists`,
   77: () =>
     "the password does not open the repository, and a changed 'password' does not change the repository's key: deploy the old one again, or add the new one with 'restic -r REPOSITORY key add'",
+  [logGapCode]: () => "the member lacks a part of the log since the last backup",
+  79: (name) =>
+    `no backup covers that time: 'covey volumes backups ${name}' lists the covered periods, and a later time needs another backup first`,
 };
 
 export class BackupRuns implements JobOwner {
@@ -41,19 +45,24 @@ export class BackupRuns implements JobOwner {
   plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined {
     const volume = this.volumeOf(job);
     if (!volume) return undefined;
+    if (runVariables.check in job.env) return { spec: job };
     const { backup, seed } = jobsOf(volume.name);
     // A seed reads another volume's repository, in which this one's former names mean nothing.
     const names = job.name === seed ? [] : (volume.formerNames ?? []);
     const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
     if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
     if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec) };
-    const own = flag(this.hasLostNode(volume) || hasLostCluster(volume));
+    const isDrill = runVariables.drill in attempt.env;
+    const own = flag(isDrill || this.hasLostNode(volume) || hasLostCluster(volume));
     return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: own })) };
   }
 
   explainExit(job: JobSpec, exitCode: number): string | undefined {
     const volume = this.volumeOf(job);
-    return volume && failures[exitCode]?.(volume.name);
+    // The codes of a check are not those of restic's scripts.
+    return volume && !(runVariables.check in job.env)
+      ? failures[exitCode]?.(volume.name)
+      : undefined;
   }
 
   private volumeOf({ name, env }: JobSpec): Volume | undefined {
@@ -84,6 +93,10 @@ export class BackupRuns implements JobOwner {
       COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
       COVEY_SOURCE_MEMBER: String(member),
       COVEY_SOURCE_NODE: node,
+      ...(members[0]?.staged?.drill && { COVEY_NO_PRUNE: "1" }),
+      ...(volume.backup?.pointInTime && {
+        COVEY_LOG: acceptsGap(job, node, attempt) ? "any" : "whole",
+      }),
     };
     // Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
     // name, a container would remove the live locks of the node and of other containers.

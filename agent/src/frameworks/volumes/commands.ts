@@ -43,6 +43,8 @@ const actionsDone: Readonly<Record<VolumeAction["action"], string>> = {
   "restore-snapshot": "restored a snapshot of",
   "restore-copy": "restored an old copy of",
   "restore-backup": "restored a backup of",
+  "restore-time": "restored an earlier time of",
+  drill: "began a drill of",
   "delete-copy": "deleted an old copy of",
   "delete-data": "deleted the data of",
 };

@@ -28,7 +28,7 @@ export const place: Step = (pass) => {
 export const make: Step = async (pass) => {
   const { member } = pass;
   if (!member.copy || member.copy.mark || !pass.isThere(member.copy)) return undefined;
-  const copy = await pass.make(member.copy, await firstFilesOf(pass));
+  const copy = await pass.make(member.copy, { archive: await firstFilesOf(pass) });
   return (
     copy && advanced(member, { copy, filling: undefined, fresh: member.restore !== undefined })
   );

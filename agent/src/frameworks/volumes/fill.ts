@@ -3,21 +3,27 @@ import type { RunView } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import {
   advanced,
+  givenUpFor,
   type Member,
-  runKeyOf,
   type Staged,
   withoutCopy,
   withoutStaged,
 } from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
+import { findJob } from "./declaration";
 import { isFlushed } from "./mounts";
 import { hasService } from "./move";
 import type { Pass, Step } from "./pass";
+import { withMember } from "./registry";
 import { switched } from "./restore";
+import { failureOf, hasFailed, nextCheck, runOf, type Work } from "./restore-runs";
 import { insist } from "./rules";
 
 const againMs = 60_000;
 /** How long a staged restore may fail to make its copy, to reach it, and to find room for its job. */
 const patienceMs = { making: 5000, filling: 30_000, placing: 30_000 } as const;
+/** A drill must not make its member busy, because a busy member takes no snapshots. */
+const drillLooksMs = 1000;
 
 /** Fills the member's own copy, if it has no data to go on with. It tries until it succeeds. */
 export const fill: Step = async (pass) => {
@@ -25,23 +31,45 @@ export const fill: Step = async (pass) => {
   const { restore } = member;
   if (!restore || !pass.report || pass.volume.removed) return undefined;
   const run = await runOf(pass, restore);
-  if (run.state === "succeeded") return filled(pass);
+  if (run.state === "succeeded") {
+    const check = nextCheck(pass, restore);
+    return check ? advanced(member, { restore: { ...restore, check } }) : filled(pass, restore);
+  }
+  // A failed check may have changed the files, so the next try begins with restic.
   if (pass.hasLasted("restore failed", hasFailed(run), againMs))
-    return { ...member, restore: { ...restore, key: registry.host.random.hex(8) } };
-  if (hasFailed(run)) throw new Error(failureOf(run) + wayBack(pass));
+    return {
+      ...member,
+      restore: { ...restore, key: registry.host.random.hex(8), check: undefined },
+    };
+  if (hasFailed(run)) throw new Error(failureOf(restore, run) + wayBack(pass));
   pass.isBusy = true;
   return undefined;
 };
 
 /** A copy whose mount has lost the last writes is discarded, and the next one is filled anew. */
-async function filled(pass: Pass): Promise<Member | undefined> {
+async function filled(pass: Pass, restore: Work): Promise<Member | undefined> {
   const { member } = pass;
   try {
     if (member.copy && !(await isFlushed(pass, member.copy))) return undefined;
-    return advanced(member, { fresh: false, restore: undefined });
+    return advanced(member, { fresh: false, restore: undefined, ...successOf(pass, restore) });
   } catch (error) {
-    return { ...withoutCopy(member), givenUp: `its restore is repeated: ${errorMessage(error)}` };
+    return {
+      ...withoutCopy({ ...member, restore: { ...restore, check: undefined } }),
+      givenUp: `its restore is repeated: ${errorMessage(error)}`,
+    };
   }
+}
+
+function successOf({ registry, volume }: Pass, { beganMs, drill, check }: Work): Partial<Member> {
+  const atMs = Math.round(registry.host.clock.wallMs());
+  const tookMs = Math.max(0, atMs - (beganMs ?? atMs));
+  return {
+    // An older master has begun a restore without `beganMs`.
+    ...(beganMs !== undefined && {
+      restored: { atMs, tookMs, isDrill: drill, isChecked: check !== undefined },
+    }),
+    ...(!drill && { owesBackup: volume.backup?.pointInTime }),
+  };
 }
 
 /** Fills another copy beside the running tasks. They are stopped only when that has succeeded. */
@@ -50,11 +78,9 @@ export const stage: Step = async (pass) => {
   const { staged } = member;
   if (!staged || staged.imported) return undefined;
   if (volume.removed || member.move)
-    return withoutStaged(
-      member,
-      `its restore was given up for a ${member.move ? "move" : "removal"}`,
-    );
-  pass.isBusy = true;
+    return withoutStaged(member, givenUpFor(member, member.move ? "a move" : "a removal"));
+  if (staged.drill) pass.dueInMs = Math.min(pass.dueInMs, drillLooksMs);
+  else pass.isBusy = true;
   const failing = `failing ${staged.copy.id}`;
   try {
     const next = await advance(pass, staged);
@@ -62,36 +88,72 @@ export const stage: Step = async (pass) => {
     if (!pass.isWorking) pass.memory.since.delete(failing);
     return next;
   } catch (error) {
-    if (!pass.hasLasted(failing, true, patienceMs[staged.copy.mark ? "filling" : "making"]))
-      throw error;
-    return withoutStaged(member, `its restore failed (${errorMessage(error)})`);
+    if (pass.hasLasted(failing, true, patienceMs[staged.copy.mark ? "filling" : "making"]))
+      return withoutStaged(member, `its restore failed (${errorMessage(error)})`);
+    // The member itself has no problem if only its drill has one.
+    if (staged.drill) return undefined;
+    throw error;
   }
 };
 
 async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> {
-  const { member, registry } = pass;
-  const { copy, claims } = staged;
+  const { member } = pass;
+  const { copy, claims, drill } = staged;
   if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is unavailable`);
   if (!copy.mark) {
-    const made = await pass.make(copy);
+    const made = await pass.make(copy, { needsRoom: drill });
     return made && { ...member, staged: { ...staged, copy: made } };
   }
+  if (awaitsBackup(pass, staged)) return undefined;
   const run = await runOf(pass, staged);
-  if (hasFailed(run)) return withoutStaged(member, failureOf(run));
+  if (hasFailed(run)) return failed(pass, staged, run);
   const report = await pass.order(copy, { kind: "hold", role: "partial", claims });
-  const isFree = claims.every(({ task }) => report?.users?.includes(task) === false);
-  if (run.state !== "succeeded") return isFree ? claimed(pass, staged, run) : undefined;
-  insist(claims.length > 0, `no task of job '${run.job}' has filled copy ${copy.id}`);
-  if (isFree && (await isFlushed(pass, copy)))
-    await pass.store(switched(registry, pass.volume, staged));
+  if (!claims.every(({ task }) => report?.users?.includes(task) === false)) return undefined;
+  return run.state === "succeeded" ? succeeded(pass, staged, run) : claimed(pass, staged, run);
+}
+
+/** A backup that began before the drill prunes the repository. Those that begin later do not. */
+function awaitsBackup({ registry, volume }: Pass, { drill, check, claims }: Staged): boolean {
+  if (!drill || check || claims.length > 0) return false;
+  return (findJob(registry.world.jobs, jobsOf(volume.name).backup)?.open ?? 0) > 0;
+}
+
+function failed({ member, registry }: Pass, staged: Staged, run: RunView): Member {
+  const failure = failureOf(staged, run);
+  const rest = withoutStaged(member, failure);
+  // A run that somebody has stopped says nothing about the backup.
+  if (!staged.drill || run.state === "stopped") return rest;
+  return { ...rest, drills: { endedMs: Math.round(registry.host.clock.wallMs()), failure } };
+}
+
+/** The run has ended, and no container has the copy. */
+async function succeeded(pass: Pass, staged: Staged, run: RunView): Promise<Member | undefined> {
+  const { member, registry, volume } = pass;
+  const { copy, claims } = staged;
+  insist(
+    claims.some(({ task }) => run.attempts.some((one) => one.task === task)),
+    `no task of job '${run.job}' has had copy ${copy.id}`,
+  );
+  const check = nextCheck(pass, staged);
+  if (check) return advanced(member, { staged: { ...staged, check, claims: [] } });
+  const success = successOf(pass, staged);
+  if (staged.drill)
+    return {
+      ...withoutStaged(member, ""),
+      ...success,
+      drills: { endedMs: success.restored?.atMs },
+    };
+  if (await isFlushed(pass, copy))
+    await pass.store(switched(registry, withMember(volume, 0, { ...member, ...success }), staged));
   return undefined;
 }
 
 /** Gives the staged copy to the job's next task. */
 function claimed(pass: Pass, staged: Staged, run: RunView): Member | undefined {
   const { member, fillers } = pass;
-  if (pass.hasLasted(`unplaced ${staged.copy.id}`, fillers.length === 0, patienceMs.placing))
-    return withoutStaged(member, `its restore did not start (${run.message})`);
+  const lack = staged.drill ? "found no spare capacity" : "did not start";
+  if (pass.hasLasted(`unplaced ${run.id}`, fillers.length === 0, patienceMs.placing))
+    return withoutStaged(member, `its restore ${lack} (${run.message})`);
   const next = fillers.find(({ node }) => node === staged.copy.node)?.spec.id;
   if (next === undefined || staged.claims.some(({ task }) => task === next)) return undefined;
   return advanced(member, { staged: { ...staged, claims: [{ task: next }] } });
@@ -107,24 +169,15 @@ export const lead: Step = (pass) => {
   return registry.isServed(member) || isRunning() ? { ...member, leads: undefined } : undefined;
 };
 
-/** Starts the run unless it has begun. */
-function runOf(
-  { registry, member }: Pass,
-  { job, backup }: NonNullable<Member["restore"]>,
-): Promise<RunView> {
-  const env = { BACKUP: backup };
-  return registry.world.jobs.startRun(job, { key: runKeyOf(member), args: [], env });
-}
+/** The key makes the request idempotent, so a new master does not back up twice. */
+export const backUpRestored: Step = async ({ member, registry, volume }) => {
+  if (!member.owesBackup || !registry.isServed(member)) return undefined;
+  const request = { key: member.copy?.id ?? "", args: [], env: {} };
+  if (volume.backup) await registry.world.jobs.startRun(jobsOf(volume.name).backup, request);
+  return { ...member, owesBackup: undefined };
+};
 
 function wayBack({ volume, member }: Pass): string {
   const last = member.old.findLast(({ discard }) => !discard);
   return last ? `; 'covey volumes restore ${volume.name} --copy ${last.id}' goes back` : "";
-}
-
-function hasFailed({ state }: RunView): boolean {
-  return ["failed", "stopped", "skipped"].includes(state);
-}
-
-function failureOf({ job, message }: RunView): string {
-  return `its restore failed (${message}): see 'covey logs ${job}'`;
 }

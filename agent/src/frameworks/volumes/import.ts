@@ -8,6 +8,7 @@ import {
   type Staged,
   type Volume,
   withoutCopy,
+  withoutDrill,
   withoutStaged,
 } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
@@ -46,7 +47,7 @@ function withImport(
   request: ImportRequest,
   key: string,
 ): Volume {
-  const volume = registry.get(request.name);
+  const volume = withoutDrill(registry.get(request.name), "an import");
   const [first = freshMember] = volume.states;
   const refuseFor = (why: string | undefined): void => {
     if (why) throw new ControlError("conflict", `volume '${volume.name}' takes no import: ${why}`);
@@ -142,7 +143,7 @@ export const receive: Step = async (pass) => {
     return withoutStaged(member, `its import failed: ${running.failure}`);
   pass.isBusy = true;
   const copy = await pass
-    .make(staged.copy, running.archive, running.subpaths)
+    .make(staged.copy, { archive: running.archive, subpaths: running.subpaths })
     .catch((error: unknown) => {
       running.failure = errorMessage(error);
       return undefined;

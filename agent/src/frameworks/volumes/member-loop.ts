@@ -6,7 +6,8 @@ import { logIfUnexpected, tolerate } from "../kit/unexpected";
 import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place } from "./copies";
 import type { DiskAccount } from "./disk-account";
-import { fill, lead, stage } from "./fill";
+import { drill, stopFormerDrill } from "./drills";
+import { backUpRestored, fill, lead, stage } from "./fill";
 import { receive } from "./import";
 import { inspect, refill } from "./missing";
 import { attach, detach, fence, follow } from "./mounts";
@@ -19,8 +20,9 @@ import { snapshot } from "./snapshots";
 
 /** The first step that has something to store ends the pass. One that fails does not stop the others. */
 const steps: readonly Step[] = [
-  ...[replace, destroy, place, make, hold, inspect, refill, fence, attach, follow, evict],
-  ...[release, grow, claim, fill, stage, receive, lead, move, snapshot, detach, clearOld],
+  ...[replace, destroy, place, make, hold, inspect, refill, fence, attach, follow],
+  ...[stopFormerDrill, evict, release, grow, claim, fill, stage, receive, lead, move, snapshot],
+  ...[detach, clearOld, backUpRestored, drill],
 ];
 
 const busyPause = { firstMs: 25, maxMs: 500 };

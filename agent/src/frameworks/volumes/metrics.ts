@@ -36,6 +36,21 @@ const metrics: readonly {
     help: "1 if a backup has failed since the last good one.",
     read: ({ spec, backupError }) => spec.backup && Number(backupError !== undefined),
   },
+  {
+    name: "covey_volume_last_restore_timestamp_seconds",
+    help: "When a restore or a drill last worked; 0 before the first.",
+    read: ({ spec, lastRestore }) => spec.backup && Math.round((lastRestore?.atMs ?? 0) / 1000),
+  },
+  {
+    name: "covey_volume_last_restore_duration_seconds",
+    help: "How long that restore or drill took, with its checks.",
+    read: ({ lastRestore }) => lastRestore && lastRestore.tookMs / 1000,
+  },
+  {
+    name: "covey_volume_drill_failing",
+    help: "1 if its last drill has failed, or the next is overdue.",
+    read: ({ drill }) => drill && Number(drill.failure !== undefined || drill.isOverdue === true),
+  },
 ];
 
 export const volumeMetrics: FrameworkMetrics<VolumesCommands> = {

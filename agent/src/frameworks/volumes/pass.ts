@@ -72,7 +72,7 @@ export class Pass {
     return this.member.claims.some(({ task }) => task === spec.id);
   }
 
-  /** Whether the task belongs to the run that fills the member's copy, or its staged one. */
+  /** Whether the task belongs to the run that fills or checks the member's copy, or its staged one. */
   isRestoring({ spec }: LiveTask): boolean {
     const { member } = this;
     const run = spec.labels[taskLabels.run] ?? "";
@@ -121,8 +121,7 @@ export class Pass {
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
   async make(
     copy: Copy,
-    archive?: MakeOrder["archive"],
-    subpaths?: MakeOrder["subpaths"],
+    more: Pick<MakeOrder, "archive" | "subpaths" | "needsRoom"> = {},
   ): Promise<Copy | undefined> {
     const { name: volume, uid, form, owner } = this.volume;
     const { storage, node } = copy;
@@ -132,8 +131,7 @@ export class Pass {
       uid,
       form,
       owner,
-      archive,
-      subpaths,
+      ...more,
       adopted: copy.adopted,
       member: this.number,
       sizeMiB: copy.sizeMiB,

@@ -21,6 +21,8 @@ export function volumeProblems(volume: VolumeView): RaisedProblem[] {
       message: `its backup failed: ${backupError}`,
     });
   else if (volume.isBackupOld) found.push(oldBackup(volume));
+  if (volume.hasLogGap) found.push(logGap(volume));
+  found.push(...drillProblems(volume));
   // No task waits for a volume that nobody declares.
   const mild = volume.declared ? {} : ({ severity: "warning" } as const);
   return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem, ...mild }));
@@ -39,6 +41,19 @@ function oldBackup({ spec, lastBackupMs }: VolumeView): Found {
       : `its last backup is from ${formatTime(lastBackupMs)}`;
   const message = `${state}, although two more were due: 'covey why ${jobsOf(spec.name).backup}' says why`;
   return { cause: "backup-old", severity: "warning", message };
+}
+
+function logGap({ spec: { name } }: VolumeView): Found {
+  const message = `its last backup is stored, but no member had the whole log since the one before, so no restore reaches the time between them: 'covey volumes backups ${name}' lists the covered periods`;
+  return { cause: "log-gap", severity: "warning", message };
+}
+
+function drillProblems({ drill = {} }: VolumeView): Found[] {
+  const { failure, isOverdue, dueMs = 0, doing, postponed = doing ?? "it has not begun" } = drill;
+  if (failure !== undefined)
+    return [{ cause: "drill-fails", severity: "error", message: `its drill failed: ${failure}` }];
+  const message = `its drill has been due since ${formatTime(dueMs)}: ${postponed}`;
+  return isOverdue ? [{ cause: "drill-overdue", severity: "warning", message }] : [];
 }
 
 function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {

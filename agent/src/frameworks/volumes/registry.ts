@@ -1,10 +1,4 @@
-import {
-  type JobView,
-  newestPart,
-  type Report,
-  type RunRequest,
-  type RunView,
-} from "../../contract/index";
+import { type JobView, newestPart, type Report, type RunView } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
@@ -21,6 +15,7 @@ import type { Deed } from "../../ports/control/watch";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { ImportCalls, OrderVolume } from "../../ports/volumes";
+import type { OwnRunRequest } from "../kit/job-owner";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { explainOlderAgents } from "../kit/older-agents";
@@ -43,7 +38,9 @@ export interface VolumesWorld {
     job(name: string): JobView;
     putJob(spec: JobSpec): Promise<JobView>;
     deleteJob(name: string): Promise<void>;
-    startRun(job: string, request: RunRequest): Promise<RunView>;
+    runs(job: string): Promise<RunView[]>;
+    startRun(job: string, request: OwnRunRequest): Promise<RunView>;
+    stopRun(job: string, run: string, why: string): Promise<RunView>;
   };
 }
 
@@ -216,7 +213,7 @@ export function withMember(volume: Volume, number: number, member: Member): Volu
 /** For the audit log: the request of an import or a restore does not tell whether data was replaced. */
 function endOfStaging({ states: [before] }: Volume, { name, states: [after] }: Volume): Deed[] {
   const { staged } = before ?? {};
-  if (!staged || after?.staged?.key === staged.key) return [];
+  if (!staged || staged.drill || after?.staged?.key === staged.key) return [];
   const work = staged.imported ? "an import" : "a restore";
   const text =
     after?.restoreId === staged.key

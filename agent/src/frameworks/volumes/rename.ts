@@ -1,6 +1,7 @@
 /** `renamedFrom`: a volume takes over the data of another. Only records change, and no task is stopped for it. */
 import {
   freshMember,
+  givenUpFor,
   type Member,
   type Volume,
   withoutMove,
@@ -38,7 +39,7 @@ export function takenOver(
 }
 
 function renamed(before: Member, from: string, to: string): Member {
-  const member = withoutStaged(withoutMove(before), "its restore was given up for a rename");
+  const member = withoutStaged(withoutMove(before), givenUpFor(before, "a rename"));
   const { restore, old, epoch } = member;
   const kind = restore?.job === jobsOf(from).seed ? "seed" : "restore";
   return {

@@ -5,6 +5,7 @@
 import { oncePerVolume } from "../../model/volume/mount";
 import {
   advanced,
+  isStaging,
   type Member,
   roams,
   type Volume,
@@ -32,7 +33,7 @@ export const replace: Step = (pass) => {
   const isGone = copy !== undefined && registry.isGone(copy.node);
   const isDue = isAway && isWanted(pass) && (isGone || isOverdue);
   if (isDue && isGone && volume.onNodeGone === "restore")
-    return restoredInPlace(registry, volume, "latest").states[number];
+    return restoredInPlace(registry, volume, { backup: "latest" }).states[number];
   return handOver(pass, isDue && registry.canSpare(volume, number));
 };
 
@@ -49,7 +50,7 @@ function lacksNode(pass: Pass): boolean {
 /** Whether the member may get other data. The restored member comes before all others. */
 export function isWanted({ volume, number, member }: Pass): boolean {
   const awaitsRestore = number > 0 && volume.states[0]?.leads === true;
-  return !volume.removed && number < volume.members && !member.staged && !awaitsRestore;
+  return !volume.removed && number < volume.members && !isStaging(member) && !awaitsRestore;
 }
 
 /** Whether the task waits on a node that could take the member. */

@@ -5,12 +5,16 @@
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import {
   advanced,
+  givenUpFor,
+  isStaging,
   localMiB,
   type Member,
   type OldCopy,
+  type Restore,
   type Staged,
   type Volume,
   withoutCopy,
+  withoutStaged,
 } from "../../model/volume/record";
 import { jobsOf } from "../../model/volume/volume";
 import { ControlError } from "../../ports/control";
@@ -19,38 +23,57 @@ import type { DiskAccount } from "./disk-account";
 import { type Registry, withMember } from "./registry";
 import { hasData } from "./rules";
 
+type Source = Pick<Restore, "backup" | "time">;
+
 /** Member 0 gets the backup. Throws ControlError if that cannot work. */
 export function requestRestore(
   registry: Registry,
   account: DiskAccount,
   volume: Volume,
-  backup: string,
+  source: Source,
 ): Volume {
   const [first] = volume.states;
   if (!first || !volume.backup || volume.removed)
     throw refusal(volume, "has no 'backup': declare one, with the repository to restore from");
-  if (first.staged?.backup === backup) return volume;
+  const { backup, time } = (isStaging(first) ? first.staged : undefined) ?? {};
+  if (backup === source.backup && time === source.time) return volume;
   const hasOwnData = !first.restore && volume.states.some(hasData);
   const node = hasOwnData ? chooseNode(registry, account, volume) : undefined;
   if (node !== undefined) {
-    if (first.staged) throw refusal(volume, "is being restored: try again afterwards");
-    const copy = registry.newCopy(volume, node);
-    const staged = { ...restoreOf(registry, volume, backup), copy, claims: [] };
-    const staging = withMember(volume, 0, advanced(first, { staged, givenUp: undefined }));
+    if (isStaging(first)) throw refusal(volume, "is being restored: try again afterwards");
+    const staging = withMember(volume, 0, withRestore(registry, volume, { first, node }, source));
     if (!registry.olderAgents(staging)) return staging;
   }
   // No task can go on with the present data, or an older master would not know a staged copy.
-  return restoredInPlace(registry, volume, backup);
+  return restoredInPlace(registry, volume, source);
+}
+
+/** The restore takes over the copy of a drill on that node, because there may be no room for both. */
+function withRestore(
+  registry: Registry,
+  volume: Volume,
+  { first, node }: { readonly first: Member; readonly node: string },
+  source: Source,
+): Member {
+  const taken = first.staged?.copy.node === node ? first.staged : undefined;
+  const rest = withoutStaged(first, givenUpFor(first, "a restore"));
+  const staged = {
+    ...restoreOf(registry, volume, source),
+    copy: taken?.copy ?? registry.newCopy(volume, node),
+    claims: (taken?.claims ?? []).map(({ task }) => ({ task, releasing: true })),
+  };
+  return advanced(rest, { staged, givenUp: undefined, ...(taken && { old: first.old }) });
 }
 
 /** The volume gives up its data at once, and its next task waits for the backup. */
-export function restoredInPlace(registry: Registry, volume: Volume, backup: string): Volume {
-  const restore = restoreOf(registry, volume, backup);
+export function restoredInPlace(registry: Registry, volume: Volume, source: Source): Volume {
+  const restore = restoreOf(registry, volume, source);
   return changed(registry, volume, { restore }, restore.key);
 }
 
-function restoreOf({ host }: Registry, { name }: Volume, backup: string) {
-  return { job: jobsOf(name).restore, backup, key: host.random.hex(8) };
+export function restoreOf({ host }: Registry, { name }: Volume, source: Source): Restore {
+  const beganMs = Math.round(host.clock.wallMs());
+  return { job: jobsOf(name).restore, ...source, key: host.random.hex(8), beganMs };
 }
 
 /** The staged copy is filled, and takes the place of the present data. */
@@ -119,17 +142,50 @@ export function outgoingTasks({ master }: Registry, { states }: Volume): string[
     .flatMap(({ evicted }) => evicted.filter((task) => master.task(task)));
 }
 
+/** The available nodes with the volume's data, and all nodes with room for another copy. */
+function nodesFor(registry: Registry, account: DiskAccount, volume: Volume) {
+  const { states, members } = volume;
+  const homes = states
+    .slice(0, members)
+    .flatMap(({ copy }) => (copy && registry.master.isAttached(copy.node) ? copy.node : []));
+  const { drill, copy } = states[0]?.staged ?? {};
+  const roomy = account
+    .free()
+    .filter(({ node, free }) => free.diskMiB >= localMiB(volume) || (drill && node === copy?.node));
+  return { homes, roomy };
+}
+
+/**
+ * Prefers a node without the data, whose disk the volume's service does not need, and then the one with
+ * the most spare memory. Throws ControlError.
+ */
+export function nodeForDrill(registry: Registry, account: DiskAccount, volume: Volume): string {
+  const { homes, roomy } = nodesFor(registry, account, volume);
+  const { repository = "", memMiB = 0 } = volume.backup ?? {};
+  const rank = ({ node, free }: (typeof roomy)[number]): number =>
+    Number(free.memMiB >= memMiB) * 2 + Number(!homes.includes(node));
+  // A repository in a folder may exist only where the data is.
+  const mayHold = (one: (typeof roomy)[number]): boolean =>
+    homes.includes(one.node) ||
+    (!repository.startsWith("/") && !explainNode(volume.constraints, one));
+  const [best] = roomy
+    .filter(mayHold)
+    .sort((a, b) => rank(b) - rank(a) || b.free.memMiB - a.free.memMiB);
+  if (best) return best.node;
+  throw refusal(
+    volume,
+    `needs ${localMiB(volume)} MiB of free disk for a drill, and no node that may hold it has that: make room ('covey volumes why ${volume.name}' lists old copies)`,
+  );
+}
+
 /**
  * Prefers the nodes that have the data, because a repository in a folder may exist only there.
  * undefined: no member's node is there, and the volume's next task must decide.
  */
 function chooseNode(registry: Registry, account: DiskAccount, volume: Volume): string | undefined {
-  const { states, members, backup } = volume;
+  const { states, backup } = volume;
   const sizeMiB = localMiB(volume);
-  const homes = states
-    .slice(0, members)
-    .flatMap(({ copy }) => (copy && registry.master.isAttached(copy.node) ? copy.node : []));
-  const roomy = account.free().filter(({ free }) => free.diskMiB >= sizeMiB);
+  const { homes, roomy } = nodesFor(registry, account, volume);
   const others = otherHomes(registry, volume, roomy).filter((node) => !homes.includes(node));
   if (homes.length === 0) return others[0];
   if (states.some(({ move }) => move)) throw refusal(volume, "is moving: try again afterwards");

@@ -56,7 +56,7 @@ function withoutData(registry: Registry, saved: Volume, mayStartEmpty: boolean):
   });
   const blank = withAll(freshMember);
   if (saved.backup && !mayStartEmpty)
-    return { source: "repository", record: restoredInPlace(registry, blank, "latest") };
+    return { source: "repository", record: restoredInPlace(registry, blank, { backup: "latest" }) };
   if (!mayStartEmpty && saved.states.some(({ fresh }) => !fresh))
     return { source: "lost", record: withAll({ ...freshMember, fresh: false }) };
   // It is other data, whose backups must not prune those of the saved volume.

@@ -134,7 +134,9 @@ export function seedOf({ host }: Registry, spec: VolumeSpec): Partial<Member> {
   const restore = restoreFrom && {
     job: jobsOf(name).seed,
     backup: restoreFrom.backup,
+    time: restoreFrom.time,
     key: host.random.hex(8),
+    beganMs: Math.round(host.clock.wallMs()),
   };
   return { restore, restoreId: restore?.key, leads: restore && members > 1 };
 }

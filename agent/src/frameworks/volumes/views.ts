@@ -3,9 +3,11 @@ import { readStored } from "../../model/definition/read";
 import {
   type Copy,
   follows,
+  isStaging,
   isSwitched,
   type Member,
   type Move,
+  type Restore,
   retired,
   roams,
   type Volume,
@@ -15,6 +17,8 @@ import { storageLabels } from "../../model/volume/storage";
 import { jobsOf, volumeFields } from "../../model/volume/volume";
 import { isBackupOld } from "./backup-age";
 import { findJob } from "./declaration";
+import { viewDrill } from "./drills";
+import { hasLogGap } from "./log-gaps";
 import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
 import type { Registry } from "./registry";
@@ -51,6 +55,9 @@ export function viewVolume(
     lastBackupMs: lastSuccessMs,
     ...(job && isBackupOld(volume, job, registry.host.clock.wallMs()) && { isBackupOld: true }),
     backupError: failures > 0 ? lastEnded?.message : undefined,
+    ...(job && hasLogGap(job) && { hasLogGap: true }),
+    lastRestore: states[0]?.restored,
+    drill: viewDrill(volume, registry.host.clock.wallMs()),
   };
 }
 
@@ -81,7 +88,7 @@ function viewMember(seen: Seen): VolumeMemberView {
     ...usageOf(seen),
     tasks: claims.map(({ task }) => task),
     move: move?.phase,
-    staging: seen.member.staged && true,
+    staging: isStaging(seen.member) || undefined,
     oldCopies: oldCopiesOf(seen.member),
   };
 }
@@ -101,15 +108,19 @@ type Said = [VolumeState, string];
 
 function restoreState({ registry, volume, number, member }: Seen): Said | undefined {
   const { staged, claims } = member;
-  if (staged)
+  if (staged && !staged.drill)
     return [
       "restoring",
-      `${staged.imported ? "an import" : `job '${staged.job}'`} fills a new copy on node ${staged.copy.node}; the present data stays in use until that has succeeded`,
+      `${staged.imported ? "an import fills" : workOf(staged)} a new copy on node ${staged.copy.node}; the present data stays in use until that has succeeded`,
     ];
   const [outgoing] = claims.length === 0 ? outgoingTasks(registry, volume) : [];
   if (outgoing) return ["releasing", `it waits until the container of ${outgoing} has ended`];
   if (!follows(volume, number) || volume.removed) return undefined;
   return ["pending", "it starts empty when member 0 is ready with the restored data"];
+}
+
+function workOf({ job, check }: Restore): string {
+  return `job '${job}' ${check ? "replays the log on" : "fills"}`;
 }
 
 function stateOf(seen: Seen): Said {
@@ -123,7 +134,7 @@ function stateOf(seen: Seen): Said {
   const away = roams(member) ? lockOutState(seen, copy) : awayState(seen, copy);
   if (away) return away;
   if (!copy.mark) return ["making", `it is being made on node ${copy.node}`];
-  if (restore && !volume.removed) return ["restoring", `job '${restore.job}' fills it`];
+  if (restore && !volume.removed) return ["restoring", `${workOf(restore)} it`];
   return move ? ["moving", moveSentences[move.phase](placeOf(move.other))] : useState(seen);
 }
 

@@ -51,6 +51,8 @@ export interface MakeOrder extends Pick<
   readonly archive?: ArchiveSource | undefined;
   /** Tasks mount only these parts of the volume, so the archive must have one of them. */
   readonly subpaths?: readonly string[] | undefined;
+  /** The node refuses unless its disk has room for the whole size, whatever the form. */
+  readonly needsRoom?: boolean | undefined;
 }
 
 /** Where a node gets the archive that fills a new copy. */

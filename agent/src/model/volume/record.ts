@@ -7,6 +7,7 @@ export const count = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const maybe = flag({ optional: true, unless: false });
 const newer = { optional: true, since: "0.3.0" } as const;
 const newest = { optional: true, since: "0.4.0" } as const;
+const of050 = { optional: true, since: "0.5.0" } as const;
 const many = { default: [], max: Infinity } as const;
 
 /** A node that has a record of a copy on a shared storage. */
@@ -91,14 +92,47 @@ const oldFields = {
   doomed: flag({ ...newer, unless: false, withoutIt: "the copy is kept" }),
 } as const;
 
-/** `key` names the job's run. */
-const restoreFields = { job: text({}), backup: text({}), key: text({}) } as const;
+const restoreFields = {
+  job: text({}),
+  backup: text({}),
+  /** Names the job's runs. */
+  key: text({}),
+  /** In place of `backup`: the log is replayed up to this time. */
+  time: text(of050),
+  /** The copy is filled, and this check runs on it. `system`: the service's. `own`: the drill's. */
+  check: choice({ ...of050, words: ["system", "own"] }),
+  /** Calendar time. */
+  beganMs: whole({ ...count, ...of050, withoutIt: "nobody learns how long the restore took" }),
+} as const;
+
+const restoredFields = {
+  /** When it ended, calendar time. */
+  atMs: count,
+  tookMs: count,
+  isDrill: maybe,
+  /** A program has opened the data. Otherwise only restic has compared the files. */
+  isChecked: maybe,
+} as const;
+
+/** All times are calendar times. */
+const drillsFields = {
+  /** When the last drill passed or failed. */
+  endedMs: whole({ ...count, optional: true }),
+  /** Why the last drill failed. */
+  failure: text({ optional: true }),
+  /** Since when the schedule asks for a drill. */
+  dueMs: whole({ ...count, optional: true }),
+  /** Why the drill that was tried last came to no result. */
+  postponed: text({ optional: true }),
+} as const;
 
 const stagedFields = {
   ...restoreFields,
   copy: object({ fields: copyFields }),
   /** An import fills the copy while it is made, and there is no job. */
   imported: flag({ ...newest, unless: false }),
+  /** The copy is discarded after its checks, and gives way to any other work on the volume. */
+  drill: flag({ ...of050, unless: false }),
   /** The tasks of the job that were given the copy. */
   claims: list({ ...many, of: object({ fields: claimFields }) }),
 } as const;
@@ -116,6 +150,12 @@ const memberFields = {
   staged: object({ ...newer, fields: stagedFields }),
   /** Member 0: names the last restore of the volume's present data. Instances see it. */
   restoreId: text({ ...newer, withoutIt: "instances do not learn of the restore" }),
+  /** Member 0: the last restore or drill that has worked. */
+  restored: object({ ...of050, fields: restoredFields, withoutIt: "no status shows it" }),
+  /** Member 0. */
+  drills: object({ ...of050, fields: drillsFields, withoutIt: "no status shows them" }),
+  /** Member 0: restored data begins a new log, which no restore reaches before its first backup. */
+  owesBackup: flag({ ...of050, unless: false }),
   /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
   leads: flag({ ...newer, unless: false }),
   copy: object({ optional: true, fields: copyFields }),
@@ -150,6 +190,8 @@ export type Member = StoredOf<typeof memberFields>;
 export type Copy = StoredOf<typeof copyFields>;
 export type NodeMount = StoredOf<typeof mountFields>;
 export type OldCopy = StoredOf<typeof oldFields>;
+export type Restore = StoredOf<typeof restoreFields>;
+export type Restored = StoredOf<typeof restoredFields>;
 export type Staged = StoredOf<typeof stagedFields>;
 export type Move = StoredOf<typeof moveFields>;
 export type Claim = StoredOf<typeof claimFields>;
@@ -208,10 +250,17 @@ export function advanced(member: Member, changes: Partial<Member>): Member {
   return { ...member, ...changes, epoch: member.epoch + 1 };
 }
 
-/** Names the run that fills the member's copy. A run that has filled another copy does not count. */
+/** Names the run that fills or checks the member's copy. A run on another copy does not count. */
 export function runKeyOf({ restore, copy, staged }: Member): string {
-  if (staged) return `${staged.key}${staged.copy.id}`;
-  return `${restore?.key ?? ""}${copy?.id ?? ""}`;
+  const { key = "", check = "" } = staged ?? restore ?? {};
+  const id = (staged?.copy ?? copy)?.id ?? "";
+  // A key may be no longer than these two parts.
+  return `${key}${id.slice(0, id.length - check.length)}${check}`;
+}
+
+/** Whether a restore or an import is filling a second copy. A drill does not count. */
+export function isStaging({ staged }: Member): boolean {
+  return staged !== undefined && !staged.drill;
 }
 
 export function retired(copy: Copy, discard: boolean, claims: readonly Claim[] = []): OldCopy {
@@ -228,15 +277,31 @@ export function withoutMove(member: Member): Member {
   });
 }
 
-/** The member without the restore that is being staged. Its copy is discarded. */
+/** The member without the restore or drill that is being staged. Its copy is discarded. */
 export function withoutStaged(member: Member, why: string): Member {
   const { staged, old } = member;
   if (!staged) return member;
   return advanced(member, {
     staged: undefined,
-    givenUp: why,
+    ...(staged.drill ? { drills: { ...member.drills, postponed: why } } : { givenUp: why }),
     old: [...old, retired(staged.copy, true, staged.claims)],
   });
+}
+
+/** For `withoutStaged`. */
+export function givenUpFor({ staged }: Member, other: string): string {
+  const work = staged?.imported ? "import" : staged?.drill ? "drill" : "restore";
+  return `its ${work} was given up for ${other}`;
+}
+
+/** The volume without its drill, if one is under way. */
+export function withoutDrill(volume: Volume, other: string): Volume {
+  const [first] = volume.states;
+  if (!first?.staged?.drill) return volume;
+  return {
+    ...volume,
+    states: volume.states.with(0, withoutStaged(first, givenUpFor(first, other))),
+  };
 }
 
 /** The member without the copy that was to replace its own. */
@@ -249,10 +314,7 @@ export function withoutSuccessor(member: Member): Member {
 /** The member without a copy. Its data becomes an old copy. */
 export function withoutCopy(before: Member): Member {
   const staying = withoutSuccessor({ ...before, replaceable: undefined });
-  const member = withoutStaged(
-    withoutMove(staying),
-    `its ${before.staged?.imported ? "import" : "restore"} was given up for another change`,
-  );
+  const member = withoutStaged(withoutMove(staying), givenUpFor(before, "another change"));
   const { copy, claims, old, fresh = false } = member;
   if (!copy) return member;
   return advanced(member, {

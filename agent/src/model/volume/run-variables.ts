@@ -4,4 +4,12 @@ export const runVariables = {
   list: "COVEY_LIST_BACKUPS",
   /** The job that backs up accepts a new repository and an empty volume. */
   force: "COVEY_FORCE",
+  /** The restored copy is discarded after its checks. */
+  drill: "COVEY_DRILL",
+  /** The time up to which the log is replayed, as ISO 8601 in UTC. */
+  time: "COVEY_RESTORE_TIME",
+  /** The same, in seconds since 1970. */
+  seconds: "COVEY_RESTORE_SECONDS",
+  /** The run checks the restored copy, and its container is not restic's. */
+  check: "COVEY_CHECK",
 } as const;

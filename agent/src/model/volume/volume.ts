@@ -4,6 +4,7 @@ import { jobFields, jobLimits } from "../job";
 import { serviceFields } from "../service";
 import { taskLimits } from "../task/limits";
 import { membersMax, volumePattern } from "./mount";
+import { zonedTimePattern } from "./zoned-time";
 
 /** The framework that keeps volumes, and the role for which their disk is reserved. */
 export const volumesRole = "volumes";
@@ -91,7 +92,46 @@ export const scheduleFields = {
   keep: whole({ default: 28, min: 1, max: 10_000, says: "How many backups are kept." }),
 } as const;
 
-const backupFields = { ...repositoryFields, ...hookFields, ...scheduleFields } as const;
+export const drillDefaults = { timeoutMs: 6 * 3_600_000 } as const;
+
+const drillFields = {
+  schedule: text({
+    default: "@weekly",
+    min: 1,
+    max: 256,
+    says: "When a drill is due, written as a job's schedule. The first is due after the first backup.",
+  }),
+  timeZone: jobFields.timeZone,
+  command: command({
+    optional: true,
+    max: taskLimits.commandWords,
+    says: "Checks the restored copy, in a container like those of the volume's service, but without a network. The drill fails unless it exits with 0.",
+  }),
+  timeoutMs: whole({
+    default: drillDefaults.timeoutMs,
+    min: 1000,
+    max: longest,
+    says: "The drill fails if the restore or a check runs longer.",
+  }),
+} as const;
+
+const backupFields = {
+  ...repositoryFields,
+  ...hookFields,
+  ...scheduleFields,
+  pointInTime: flag({
+    optional: true,
+    unless: false,
+    since: "0.5.0",
+    says: "The volume's program archives its log in the folder `archive`, so a restore can go to any time between two backups. `addPostgres` sets it.",
+  }),
+  drill: object({
+    optional: true,
+    since: "0.5.0",
+    fields: drillFields,
+    says: "Regularly restores the newest backup into a second copy, checks that copy, and discards it.",
+  }),
+} as const;
 
 const restoreFields = {
   ...repositoryFields,
@@ -101,6 +141,12 @@ const restoreFields = {
     says: "The volume that was backed up. Default: this one's name.",
   }),
   backup: text({ default: "latest", pattern: backupPattern, says: "Which of its backups." }),
+  time: text({
+    optional: true,
+    since: "0.5.0",
+    pattern: zonedTimePattern,
+    says: "In place of `backup`: the data as it was at this time. The backups must have been made with `pointInTime`.",
+  }),
 } as const;
 
 /** A named piece of storage that outlives the tasks which mount it. */
@@ -218,6 +264,7 @@ export const volumeFields = {
 } as const;
 
 export type VolumeSpec = StoredOf<typeof volumeFields>;
+export type Drill = StoredOf<typeof drillFields>;
 export type Hooks = StoredOf<typeof hookFields>;
 
 /** The fields as the API takes them: with their secrets. */
@@ -253,6 +300,12 @@ export function jobsOf(volume: string): Record<"backup" | "restore" | "seed", st
 export function memberName(volume: string, member: number): string {
   return `${volume}--at-${member}`;
 }
+
+/**
+ * In a service's environment: a command, as a JSON list, that checks a restored copy of its volume.
+ * It travels with the service, so it always fits the service's image and files.
+ */
+export const checkCopyVariable = "COVEY_CHECK_COPY";
 
 /** Tells the jobs of a volume from a user's own with such a name. It holds the volume's name. */
 export const ownerVariable = "COVEY_VOLUME";

@@ -97,6 +97,199 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly storage?: string;
 }
+export interface VolumeBackupDrill {
+  /**
+  * Checks the restored copy, in a container like those of the volume's service, but without a network. The drill fails unless it exits with 0.
+  */
+  readonly command?: string[];
+  /**
+  * When a drill is due, written as a job's schedule. The first is due after the first backup.
+  */
+  readonly schedule?: string;
+  /**
+  * The IANA time zone of the schedule, such as `Europe/Berlin`. Default: `UTC`.
+  */
+  readonly timeZone?: string;
+  /**
+  * The drill fails if the restore or a check runs longer.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function volumeBackupDrillToTerraform(struct?: VolumeBackupDrill | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    schedule: cdktf.stringToTerraform(struct!.schedule),
+    time_zone: cdktf.stringToTerraform(struct!.timeZone),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function volumeBackupDrillToHclTerraform(struct?: VolumeBackupDrill | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    schedule: {
+      value: cdktf.stringToHclTerraform(struct!.schedule),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    time_zone: {
+      value: cdktf.stringToHclTerraform(struct!.timeZone),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class VolumeBackupDrillOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): VolumeBackupDrill | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._schedule !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.schedule = this._schedule;
+    }
+    if (this._timeZone !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeZone = this._timeZone;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: VolumeBackupDrill | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._schedule = undefined;
+      this._timeZone = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._schedule = value.schedule;
+      this._timeZone = value.timeZone;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: true, required: false
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  public resetCommand() {
+    this._command = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // schedule - computed: true, optional: true, required: false
+  private _schedule?: string;
+  public get schedule() {
+    return this.getStringAttribute('schedule');
+  }
+  public set schedule(value: string) {
+    this._schedule = value;
+  }
+  public resetSchedule() {
+    this._schedule = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scheduleInput() {
+    return this._schedule;
+  }
+
+  // time_zone - computed: false, optional: true, required: false
+  private _timeZone?: string;
+  public get timeZone() {
+    return this.getStringAttribute('time_zone');
+  }
+  public set timeZone(value: string) {
+    this._timeZone = value;
+  }
+  public resetTimeZone() {
+    this._timeZone = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeZoneInput() {
+    return this._timeZone;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
+  }
+}
 export interface VolumeBackupNotify {
   /**
   * A run is late if it has not succeeded this long after its time. Default: no run is late.
@@ -239,6 +432,10 @@ export interface VolumeBackup {
   */
   readonly credentials?: { [key: string]: string };
   /**
+  * Regularly restores the newest backup into a second copy, checks that copy, and discards it.
+  */
+  readonly drill?: VolumeBackupDrill;
+  /**
   * An image with `ssh`, the tools of BusyBox and restic 0.14 or later. Sparse files need 0.15.
   */
   readonly image?: string;
@@ -258,6 +455,10 @@ export interface VolumeBackup {
   * Encrypts the repository. Keep it outside the cluster: no backup can be read without it.
   */
   readonly password: string;
+  /**
+  * The volume's program archives its log in the folder `archive`, so a restore can go to any time between two backups. `addPostgres` sets it.
+  */
+  readonly pointInTime?: boolean | cdktf.IResolvable;
   /**
   * A restic repository: a folder that exists on the nodes, `sftp:USER@HOST:PATH`, `s3:HOST/BUCKET` or `rest:URL`.
   */
@@ -282,11 +483,13 @@ export function volumeBackupToTerraform(struct?: VolumeBackup | cdktf.IResolvabl
     before: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.before),
     check: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.check),
     credentials: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.credentials),
+    drill: volumeBackupDrillToTerraform(struct!.drill),
     image: cdktf.stringToTerraform(struct!.image),
     keep: cdktf.numberToTerraform(struct!.keep),
     memory_mib: cdktf.numberToTerraform(struct!.memoryMib),
     notify: volumeBackupNotifyToTerraform(struct!.notify),
     password: cdktf.stringToTerraform(struct!.password),
+    point_in_time: cdktf.booleanToTerraform(struct!.pointInTime),
     repository: cdktf.stringToTerraform(struct!.repository),
     schedule: cdktf.stringToTerraform(struct!.schedule),
     time_zone: cdktf.stringToTerraform(struct!.timeZone),
@@ -324,6 +527,12 @@ export function volumeBackupToHclTerraform(struct?: VolumeBackup | cdktf.IResolv
       type: "map",
       storageClassType: "stringMap",
     },
+    drill: {
+      value: volumeBackupDrillToHclTerraform(struct!.drill),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "VolumeBackupDrill",
+    },
     image: {
       value: cdktf.stringToHclTerraform(struct!.image),
       isBlock: false,
@@ -353,6 +562,12 @@ export function volumeBackupToHclTerraform(struct?: VolumeBackup | cdktf.IResolv
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    point_in_time: {
+      value: cdktf.booleanToHclTerraform(struct!.pointInTime),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
     repository: {
       value: cdktf.stringToHclTerraform(struct!.repository),
@@ -412,6 +627,10 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.credentials = this._credentials;
     }
+    if (this._drill?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.drill = this._drill?.internalValue;
+    }
     if (this._image !== undefined) {
       hasAnyValues = true;
       internalValueResult.image = this._image;
@@ -431,6 +650,10 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
     if (this._password !== undefined) {
       hasAnyValues = true;
       internalValueResult.password = this._password;
+    }
+    if (this._pointInTime !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.pointInTime = this._pointInTime;
     }
     if (this._repository !== undefined) {
       hasAnyValues = true;
@@ -455,11 +678,13 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this._before = undefined;
       this._check = undefined;
       this._credentials = undefined;
+      this._drill.internalValue = undefined;
       this._image = undefined;
       this._keep = undefined;
       this._memoryMib = undefined;
       this._notify.internalValue = undefined;
       this._password = undefined;
+      this._pointInTime = undefined;
       this._repository = undefined;
       this._schedule = undefined;
       this._timeZone = undefined;
@@ -475,11 +700,13 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this._before = value.before;
       this._check = value.check;
       this._credentials = value.credentials;
+      this._drill.internalValue = value.drill;
       this._image = value.image;
       this._keep = value.keep;
       this._memoryMib = value.memoryMib;
       this._notify.internalValue = value.notify;
       this._password = value.password;
+      this._pointInTime = value.pointInTime;
       this._repository = value.repository;
       this._schedule = value.schedule;
       this._timeZone = value.timeZone;
@@ -548,6 +775,22 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get credentialsInput() {
     return this._credentials;
+  }
+
+  // drill - computed: false, optional: true, required: false
+  private _drill = new VolumeBackupDrillOutputReference(this, "drill");
+  public get drill() {
+    return this._drill;
+  }
+  public putDrill(value: VolumeBackupDrill) {
+    this._drill.internalValue = value;
+  }
+  public resetDrill() {
+    this._drill.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get drillInput() {
+    return this._drill.internalValue;
   }
 
   // image - computed: true, optional: true, required: false
@@ -625,6 +868,22 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get passwordInput() {
     return this._password;
+  }
+
+  // point_in_time - computed: false, optional: true, required: false
+  private _pointInTime?: boolean | cdktf.IResolvable;
+  public get pointInTime() {
+    return this.getBooleanAttribute('point_in_time');
+  }
+  public set pointInTime(value: boolean | cdktf.IResolvable) {
+    this._pointInTime = value;
+  }
+  public resetPointInTime() {
+    this._pointInTime = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pointInTimeInput() {
+    return this._pointInTime;
   }
 
   // repository - computed: false, optional: false, required: true
@@ -874,6 +1133,10 @@ export interface VolumeRestoreFrom {
   */
   readonly repository: string;
   /**
+  * In place of `backup`: the data as it was at this time. The backups must have been made with `pointInTime`.
+  */
+  readonly time?: string;
+  /**
   * The volume that was backed up. Default: this one's name.
   */
   readonly volume?: string;
@@ -891,6 +1154,7 @@ export function volumeRestoreFromToTerraform(struct?: VolumeRestoreFrom | cdktf.
     memory_mib: cdktf.numberToTerraform(struct!.memoryMib),
     password: cdktf.stringToTerraform(struct!.password),
     repository: cdktf.stringToTerraform(struct!.repository),
+    time: cdktf.stringToTerraform(struct!.time),
     volume: cdktf.stringToTerraform(struct!.volume),
   }
 }
@@ -934,6 +1198,12 @@ export function volumeRestoreFromToHclTerraform(struct?: VolumeRestoreFrom | cdk
     },
     repository: {
       value: cdktf.stringToHclTerraform(struct!.repository),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    time: {
+      value: cdktf.stringToHclTerraform(struct!.time),
       isBlock: false,
       type: "simple",
       storageClassType: "string",
@@ -992,6 +1262,10 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.repository = this._repository;
     }
+    if (this._time !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.time = this._time;
+    }
     if (this._volume !== undefined) {
       hasAnyValues = true;
       internalValueResult.volume = this._volume;
@@ -1009,6 +1283,7 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       this._memoryMib = undefined;
       this._password = undefined;
       this._repository = undefined;
+      this._time = undefined;
       this._volume = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
@@ -1024,6 +1299,7 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       this._memoryMib = value.memoryMib;
       this._password = value.password;
       this._repository = value.repository;
+      this._time = value.time;
       this._volume = value.volume;
     }
   }
@@ -1116,6 +1392,22 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get repositoryInput() {
     return this._repository;
+  }
+
+  // time - computed: false, optional: true, required: false
+  private _time?: string;
+  public get time() {
+    return this.getStringAttribute('time');
+  }
+  public set time(value: string) {
+    this._time = value;
+  }
+  public resetTime() {
+    this._time = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeInput() {
+    return this._time;
   }
 
   // volume - computed: false, optional: true, required: false

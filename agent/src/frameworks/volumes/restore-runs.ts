@@ -1,0 +1,147 @@
+/**
+ * The runs of one restore: restic fills a copy, and then each check runs on it. All are runs of the same
+ * job, so that one `covey logs` shows them.
+ */
+import type { RunView } from "../../contract/index";
+import type { JobSpec } from "../../model/job";
+import type { ServiceSpec } from "../../model/service";
+import { type Member, runKeyOf, type Staged, type Volume } from "../../model/volume/record";
+import { runVariables } from "../../model/volume/run-variables";
+import { checkCopyVariable, drillDefaults, ownerVariable } from "../../model/volume/volume";
+import { readZonedTime } from "../../model/volume/zoned-time";
+import type { Registry } from "./registry";
+
+/** A restore in place has no `drill`. */
+export type Work = NonNullable<Member["restore"]> & Pick<Staged, "drill">;
+type Check = NonNullable<Work["check"]>;
+/** A service or job that mounts the volume. */
+type User = ServiceSpec | JobSpec;
+
+interface Seen {
+  readonly registry: Registry;
+  readonly volume: Volume;
+}
+
+/** A check may use as much memory as its service, but a small cluster could not reserve that twice. */
+const reserved = { cpus: 0.1, memMiB: 256 } as const;
+
+/** Starts the run of the present step, unless it has begun. Throws Error if the step has no command. */
+export function runOf(seen: Seen & { readonly member: Member }, work: Work): Promise<RunView> {
+  const { registry, member } = seen;
+  const env = { BACKUP: work.backup, ...variablesOf(work) };
+  const request = { key: runKeyOf(member), args: [], env, spec: definitionOf(seen, work) };
+  return registry.world.jobs.startRun(work.job, request);
+}
+
+/**
+ * The check after the present step. undefined: the copy is proven. A restore of a plain backup has no
+ * check, because after a disaster damaged data is better than none.
+ */
+export function nextCheck(seen: Seen, { check, drill, time }: Work): Check | undefined {
+  if (!drill) return time !== undefined && !check ? "system" : undefined;
+  const later = { none: ["system", "own"], system: ["own"], own: [] } as const;
+  const user = userOf(seen);
+  return later[check ?? "none"].find((one) => commandOf(seen.volume, user, one) !== undefined);
+}
+
+export function hasFailed({ state }: RunView): boolean {
+  return ["failed", "stopped", "skipped"].includes(state);
+}
+
+export function failureOf({ check, drill, time }: Work, { job, id, message }: RunView): string {
+  const ofCheck = check === "own" ? "the drill's command" : "its service's check";
+  const replay = `the replay up to ${time ?? ""}`;
+  const what = check && `${drill ? ofCheck : replay} failed on the restored copy`;
+  return `${what ?? "its restore failed"} (${message}): see 'covey logs ${job}${drill ? `/${id}` : ""}'`;
+}
+
+function variablesOf({ drill, time = "" }: Work): Record<string, string> {
+  const target = readZonedTime(time);
+  return {
+    ...(drill && { [runVariables.drill]: "1" }),
+    ...(target && { [runVariables.time]: target.text, [runVariables.seconds]: target.seconds }),
+  };
+}
+
+/** undefined: the run goes by the job as it is stored. */
+function definitionOf(seen: Seen, { job: name, check, drill }: Work): JobSpec | undefined {
+  const job = seen.registry.world.jobDefinitions().find((one) => one.name === name);
+  if (!job || !(check ?? drill)) return undefined;
+  const { timeoutMs } = seen.volume.backup?.drill ?? drillDefaults;
+  return {
+    ...(check ? checking(seen, job, check) : job),
+    ...(drill && { yields: true, mayRepeat: true, timeoutMs }),
+  };
+}
+
+/**
+ * The container of the volume's service, with another command. It has no network, no token for Consul,
+ * no other volume and no folder of the node, so it cannot reach production.
+ */
+function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
+  const { name: volume } = seen.volume;
+  const user = userOf(seen);
+  const [program, ...words] = commandOf(seen.volume, user, check) ?? [];
+  if (!user) throw new Error("no service or job mounts it, so its check has no image: deploy one");
+  if (program === undefined)
+    throw new Error(`'${user.name}' cannot replay a log: restore a backup by its id instead`);
+  const { name, keep, overlap, missed, killGraceMs, gpus } = job;
+  const { image, provision, memMiB, memLimitMiB = memMiB, volumes = [] } = user;
+  return {
+    ...{ name, keep, overlap, missed, killGraceMs, gpus, image, provision },
+    ...{
+      ports: [],
+      constraints: [],
+      network: "bridge",
+      command: words.length > 0 ? words : undefined,
+    },
+    cpus: Math.min(user.cpus, reserved.cpus),
+    memMiB: Math.min(memMiB, reserved.memMiB),
+    memLimitMiB,
+    env: { ...user.env, [ownerVariable]: volume, [runVariables.check]: check },
+    container: { ...harmless(user), network: "none", cpuHardLimit: false, entrypoint: [program] },
+    volumes: volumes
+      .filter((mount) => mount.volume === volume)
+      .map(({ target, subpath }) => ({ volume, target, subpath })),
+  };
+}
+
+function harmless({ container = {} }: User): JobSpec["container"] {
+  const { user, workdir, init, readOnlyRoot, tmpfs, shmMiB, ulimits, pidsLimit } = container;
+  const { capDrop, runtime } = container;
+  return { user, workdir, init, readOnlyRoot, tmpfs, shmMiB, ulimits, pidsLimit, capDrop, runtime };
+}
+
+/** Prefers one that brings a check, then services to jobs, then the first name. */
+function userOf({ registry, volume }: Seen): User | undefined {
+  const byName = (a: User, b: User): number => (a.name < b.name ? -1 : 1);
+  const services = Object.values(registry.host.desired().services).sort(byName);
+  const jobs = registry.world.jobDefinitions().filter(({ env }) => !(ownerVariable in env));
+  const users = [...services, ...jobs.sort(byName)].filter(({ volumes = [] }) =>
+    volumes.some((mount) => mount.volume === volume.name),
+  );
+  return users.find(({ env }) => checkCopyVariable in env) ?? users[0];
+}
+
+function commandOf(
+  { backup }: Volume,
+  user: User | undefined,
+  check: Check,
+): readonly string[] | undefined {
+  if (check === "own") return backup?.drill?.command;
+  const text = user?.env[checkCopyVariable];
+  if (text === undefined) return undefined;
+  const words = parsed(text);
+  if (Array.isArray(words) && words.every((word) => typeof word === "string")) return words;
+  throw new Error(
+    `${checkCopyVariable} of '${user?.name ?? ""}' is no JSON list of words: write it as ["sh", "/check.sh"]`,
+  );
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,288 @@
+/** Drills, and restores to a time: both run checks on a second copy. Real restic has a test of its own. */
+import type { RunView, VolumeInput } from "../../src/contract/index";
+import { volumeProblems } from "../../src/frameworks/volumes/problems";
+import type { ServiceSpec } from "../../src/model/service";
+import type { TaskSpec } from "../../src/model/task/task";
+import { serviceSpec } from "../samples/specs";
+import { mounting, VolumeCluster } from "./volume-cluster";
+
+jest.setTimeout(180_000);
+
+const backup = { repository: "/backups", password: "p", memMiB: 64 };
+const drilled = { ...backup, drill: { schedule: "*/20 * * * *", command: ["query", "a b"] } };
+const env = { COVEY_CHECK_COPY: '["open", "--all"]' };
+const toTime = { action: "restore-time", time: "2027-01-05 15:03:00.25+01" } as const;
+const minutes = 60_000;
+
+let cluster: VolumeCluster;
+let world: VolumeCluster["world"];
+let rules: VolumeCluster["rules"];
+/** The containers of the volume's jobs, in the order of their starts. */
+let started: TaskSpec[];
+
+beforeEach(async () => {
+  cluster = await new VolumeCluster("drills", 3).start();
+  ({ world, rules } = cluster);
+  started = [];
+  for (const machine of world.machines.values()) {
+    const { afterChange } = machine.engine;
+    machine.engine.afterChange = (entry) => {
+      afterChange?.(entry);
+      const task = machine.running().find(({ spec }) => entry === `start ${spec.id}`);
+      if (task?.spec.env["COVEY_VOLUME"]) started.push(task.spec);
+    };
+  }
+});
+
+async function deploy(volume: Partial<VolumeInput>, service: Partial<ServiceSpec> = {}) {
+  await cluster.declare("data", { backup, ...volume });
+  await world.put(mounting("db", ["data"], { instances: volume.members ?? 1, env, ...service }));
+  await cluster.settled();
+  await cluster.pass(3000);
+}
+
+async function backUp(): Promise<RunView | undefined> {
+  const { id } = await world.settled(cluster.jobs.startRun("backup-data", { args: [], env: {} }));
+  const ended = () => cluster.jobs.job("backup-data").lastEnded;
+  await cluster.until("the backup", () => ended()?.id === id, 10 * minutes);
+  return ended();
+}
+
+async function drill(): Promise<void> {
+  await cluster.act("data", { action: "drill" });
+  await cluster.settled();
+}
+
+const view = () => cluster.volumes.volume("data");
+const causes = () => volumeProblems(view()).map(({ cause }) => cause);
+const instances = () => rules.uses().flatMap(({ job, task }) => (job ? [] : task));
+const steps = () =>
+  started.flatMap(({ id, env: own }) =>
+    id.startsWith("backup") ? [] : (own["COVEY_CHECK"] ?? "restic"),
+  );
+const running = (check?: string) =>
+  rules
+    .uses()
+    .find((one) => /^(restore|seed)-/.test(one.job ?? "") && one.env["COVEY_CHECK"] === check);
+
+describe("a drill", () => {
+  it.each([1, 3])(
+    "with %d members follows the first backup, and touches no task",
+    async (members) => {
+      await deploy({ members, backup: drilled });
+      const before = instances();
+      await backUp();
+      await cluster.until("the drill", () => view().lastRestore !== undefined, 2 * minutes);
+      await cluster.settled();
+      expect([steps(), instances(), causes()]).toEqual([["restic", "system", "own"], before, []]);
+      expect(view().lastRestore).toMatchObject({ isDrill: true, isChecked: true });
+      expect(view().lastRestore?.tookMs).toBeGreaterThan(6000);
+      expect(cluster.member("data").oldCopies).toEqual([]);
+      await cluster.pass(21 * minutes);
+      expect(steps()).toHaveLength(6);
+    },
+  );
+
+  it("runs only on request for a program that declares none", async () => {
+    await deploy({}, { env: {} });
+    await expect(drill()).rejects.toThrow("has no backup yet: run 'covey run backup-data' first");
+    await backUp();
+    await cluster.pass(2 * minutes);
+    expect([steps(), view().drill]).toEqual([[], undefined]);
+    await drill();
+    expect([steps(), view().lastRestore?.isChecked]).toEqual([["restic"], undefined]);
+  });
+
+  it("checks in the service's container, without anything that reaches production", async () => {
+    await cluster.declare("log");
+    const volumes = ["data", "log"].map((volume) => ({ volume, target: `/${volume}` }));
+    const container = { user: "7", volumes: [{ source: "/srv", target: "/srv" }] };
+    await deploy({ backup: drilled }, { volumes, container, network: "host", memMiB: 300 });
+    await backUp();
+    await drill();
+    const [system, own] = started.slice(-2);
+    expect(system).toMatchObject({ command: ["--all"], memMiB: 256, memLimitMiB: 300 });
+    expect(own).toMatchObject({
+      image: world.store.state.services["db"]?.image,
+      command: ["a b"],
+      network: "bridge",
+      container: { entrypoint: ["query"], user: "7", network: "none" },
+      volumes: [{ volume: "data", target: "/data" }],
+      labels: { "covey.yields": "0" },
+    });
+    expect(own?.container?.volumes).toBeUndefined();
+  });
+
+  it.each(["system", "own"])(
+    "that the %s check fails is a problem until one passes",
+    async (check) => {
+      await deploy({ backup: drilled });
+      rules.failingChecks.add(check);
+      await backUp();
+      await drill();
+      expect([causes(), view().lastRestore, steps().at(-1)]).toEqual([
+        ["drill-fails"],
+        undefined,
+        check,
+      ]);
+      expect(view().drill?.failure).toMatch(
+        /failed on the restored copy .*'covey logs restore-data\/\w+-/,
+      );
+      expect(cluster.member("data")).toMatchObject({ state: "claimed", givenUp: undefined });
+      rules.failingChecks.clear();
+      await drill();
+      expect([causes(), cluster.jobs.job("restore-data").problem]).toEqual([[], undefined]);
+    },
+  );
+
+  it("lets a backup run, which then prunes nothing", async () => {
+    await deploy({ backup: drilled });
+    await backUp();
+    await cluster.until("the drill", () => running() !== undefined, minutes);
+    expect((await backUp())?.state).toBe("succeeded");
+    await cluster.settled();
+    await backUp();
+    const backups = started.filter(({ id }) => id.startsWith("backup"));
+    expect(backups.map((one) => one.env["COVEY_NO_PRUNE"])).toEqual([undefined, "1", undefined]);
+  });
+
+  it("gives its copy to a restore, for which there would be no other room", async () => {
+    const [first] = world.masterControl().supplyOf("volumes").nodes;
+    await deploy({
+      backup: drilled,
+      sizeMiB: Math.floor((first?.portions[0]?.diskMiB ?? 0) * 0.4),
+    });
+    await backUp();
+    await cluster.until("the check", () => running("system") !== undefined, minutes);
+    await cluster.act("data", { action: "restore-backup", id: "latest" });
+    await cluster.settled();
+    expect(view().lastRestore?.isDrill).toBeUndefined();
+    expect([view().drill?.failure, cluster.member("data").oldCopies.length]).toEqual([
+      undefined,
+      1,
+    ]);
+    const runs = await world.settled(cluster.jobs.runs("restore-data"));
+    expect(runs.map(({ state }) => state).sort()).toEqual(["stopped", "succeeded", "succeeded"]);
+  });
+
+  it("gives way to a move, and is tried again", async () => {
+    await deploy({ backup: drilled });
+    await backUp();
+    await cluster.until("the drill", () => running() !== undefined, minutes);
+    await cluster.act("data", { action: "move" });
+    await cluster.settled();
+    expect([view().drill?.postponed, causes()]).toEqual(["its drill was given up for a move", []]);
+    expect(cluster.jobs.job("restore-data").failures).toBe(0);
+    await cluster.until("the next drill", () => view().lastRestore !== undefined, 12 * minutes);
+  });
+
+  it("without spare capacity preempts nothing, becomes overdue, and passes when there is some", async () => {
+    await deploy({ backup: drilled });
+    await backUp();
+    const { node = "" } = cluster.member("data");
+    const home = world
+      .masterControl()
+      .supplyOf("volumes")
+      .nodes.find((one) => one.node === node);
+    const memMiB = (home?.portions[0]?.memMiB ?? 0) - 10;
+    const constraints = [{ attribute: "node", operator: "CLUSTER", value: node }] as const;
+    await world.put(serviceSpec("large", { instances: 1, memMiB, constraints }));
+    await cluster.pass(65 * minutes);
+    expect([causes(), steps()]).toEqual([["drill-overdue"], []]);
+    await world.settled(world.services().deleteService("large"));
+    await cluster.until("the drill", () => causes().length === 0, 12 * minutes);
+    expect(view().lastRestore).toBeDefined();
+  });
+
+  it("goes on after a change of master", async () => {
+    await deploy({ backup: drilled });
+    await backUp();
+    await cluster.until("the check", () => running("system") !== undefined, minutes);
+    const master = world.master() ?? "";
+    world.killAgent(master);
+    await cluster.pass(1000);
+    world.startAgent(master);
+    await cluster.until("the drill", () => view().lastRestore !== undefined, 12 * minutes);
+    expect(causes()).toEqual([]);
+  });
+});
+
+describe.each([1, 3])("a restore to a time with %d members", (members) => {
+  const logged = { ...backup, pointInTime: true };
+
+  it("switches after the replay, and then takes a backup", async () => {
+    await deploy({ members, backup: logged });
+    rules.backups.set("data", 5000);
+    await cluster.act("data", toTime);
+    await cluster.until("the backup", () => view().lastBackupMs !== undefined, 2 * minutes);
+    expect([steps(), cluster.member("data").oldCopies.length]).toEqual([["restic", "system"], 1]);
+    expect(started[1]?.env).toMatchObject({ COVEY_RESTORE_TIME: "2027-01-05T14:03:00.25Z" });
+    expect(started[1]?.labels["covey.yields"]).toBeUndefined();
+  });
+
+  it.each(["fails", "is killed"])("touches no task if the replay %s", async (how) => {
+    await deploy({ members, backup: logged });
+    const before = instances();
+    rules.backups.set("data", 5000);
+    if (how === "fails") rules.failingChecks.add("system");
+    await cluster.act("data", toTime);
+    await cluster.until("the replay", () => running("system") !== undefined);
+    const { machine, task = "" } = running("system") ?? {};
+    if (how === "is killed") machine?.engine.exit(task, { exitCode: 137 });
+    await cluster.settled();
+    expect(cluster.member("data").givenUp).toMatch(
+      /^the replay up to .* failed on the restored copy/,
+    );
+    expect([instances(), cluster.member("data").oldCopies]).toEqual([before, []]);
+  });
+
+  it("starts a new volume only after the replay, which is tried again from the beginning", async () => {
+    rules.backups.set("data", 5000);
+    rules.failingChecks.add("system");
+    await cluster.declare("data", { members, restoreFrom: { ...backup, time: toTime.time } });
+    await world.put(mounting("db", ["data"], { instances: members, env }));
+    await cluster.pass(30_000);
+    expect([instances(), causes()]).toEqual([[], ["stuck"]]);
+    rules.failingChecks.clear();
+    await cluster.settled();
+    expect(steps()).toEqual(["restic", "system", "restic", "system"]);
+  });
+});
+
+it("a restore to a time is given up if the service cannot replay", async () => {
+  await deploy({}, { env: {} });
+  rules.backups.set("data", 5000);
+  await cluster.act("data", toTime);
+  await cluster.settled();
+  expect(cluster.member("data").givenUp).toContain("'db' cannot replay a log");
+});
+
+describe("a backup whose archive does not continue the last one", () => {
+  /** Ends each container on these nodes as backup.sh does for a gap. */
+  function lacksLog(nodes: readonly string[]): void {
+    const look = (): void => {
+      for (const { machine, task, env: own } of rules.uses())
+        if (nodes.includes(machine.name) && own["COVEY_LOG"] === "whole")
+          machine.engine.exit(task, { exitCode: 80 });
+      world.clock.after(500, look);
+    };
+    look();
+  }
+
+  it("comes from another member", async () => {
+    await deploy({ members: 3, backup: { ...backup, pointInTime: true } });
+    lacksLog([0, 1].map((number) => cluster.member("data", number).node ?? ""));
+    expect((await backUp())?.attempts.at(-1)?.node).toBe(cluster.member("data", 2).node);
+    expect(causes()).toEqual([]);
+  });
+
+  it.each([1, 3])("is stored with a problem if all %d members have a gap", async (members) => {
+    await deploy({ members, backup: { ...backup, pointInTime: true } });
+    const nodes = [...world.names];
+    lacksLog(nodes);
+    expect([(await backUp())?.attempts.length, causes()]).toEqual([members + 1, ["log-gap"]]);
+    nodes.length = 0;
+    await backUp();
+    expect(causes()).toEqual([]);
+  });
+});
