@@ -4,6 +4,7 @@ import { backupRow } from "./backup/commands";
 import type { Question } from "./question";
 import { notIsolatedRows, showStatus } from "./show";
 import { cell, table } from "./table";
+import { restoreRows } from "./volumes/drills";
 import { neededRows } from "./volumes/needed-nodes";
 
 export const problemsQuestion: Question<StandingProblem[]> = {
@@ -28,7 +29,10 @@ export function statusQuestion({ check }: { readonly check?: true }): Question<S
         (view) => backupRow(view, Date.now()),
         () => "",
       );
-      const needs = client.volumes(call).then(neededRows, () => "");
+      const needs = client.volumes(call).then(
+        (volumes) => restoreRows(volumes, Date.now()) + neededRows(volumes),
+        () => "",
+      );
       const isIsolating = network !== undefined && network.isolation !== "off";
       const open = isIsolating
         ? client.network(call).then(notIsolatedRows, () => "")

@@ -48,7 +48,7 @@ async function underWay(
   { action }: VolumeAction,
 ): Promise<typeof copying> {
   if (action === "restore-copy") return ({ state }) => state === "releasing";
-  if (action !== "restore-backup") return copying;
+  if (action !== "restore-backup" && action !== "restore-time") return copying;
   const isUsed = (await client.volume(name)).members.some(({ tasks }) => tasks.length > 0);
   return ({ state, problem, staging }) => {
     if (state === "restoring" && !staging && problem !== undefined)

@@ -2,6 +2,7 @@ import { jobsOf, type VolumeMemberView, type VolumeView } from "../../contract/i
 import { scopeColumn } from "../scopes";
 import { cell, table } from "../table";
 import { formatRelative } from "../../contract/text/durations";
+import { drillLines } from "./drills";
 
 export function nameOf({ spec, members }: VolumeView, member: number): string {
   return members.length > 1 ? `${spec.name}/${member}` : spec.name;
@@ -56,7 +57,12 @@ export function showWhy(volume: VolumeView): string {
   const ofStorage = (volume.storageProblems ?? []).map(
     (one) => `its storage: ${cell(one.message)}`,
   );
-  return [...lines, ...ofStorage, ...(spec.backup ? [backup] : []), ""].join("\n");
+  return [
+    ...lines,
+    ...ofStorage,
+    ...(spec.backup ? [backup, ...drillLines(volume, Date.now())] : []),
+    "",
+  ].join("\n");
 }
 
 export function sentenceOf(

@@ -1,29 +1,38 @@
 import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
-import { jobsOf, type VolumeAction } from "../../contract/index";
+import { type ApiClient, jobsOf, type VolumeAction } from "../../contract/index";
 import { runVariables } from "../../model/volume/run-variables";
 import type { Question } from "../question";
 import { addScopeOption, scopedList } from "../scopes";
 import { UsageError } from "../usage-error";
 import { listBackups, showBackups } from "./backups";
+import { runDrill, showDrilled } from "./drills";
 import { follow, type Tell } from "./follow";
 import { importData, showImported } from "./import";
+import { restoreToTime } from "./restore-time";
 import { showVolumes, showWhy } from "./show";
 
 type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
-type Options = Partial<Record<"member" | "to" | "snapshot" | "backup" | "copy", string>>;
+type Options = Partial<Record<"member" | "to" | "snapshot" | "backup" | "copy" | "time", string>>;
+type ActionOf = (
+  options: Options,
+  client: ApiClient,
+  name: string,
+) => VolumeAction | Promise<VolumeAction>;
 
 /** `covey volumes` and its subcommands. */
 export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell): void {
   const add = (usage: string, text: string): Command => volumes.command(usage).description(text);
-  const acting = (command: Command, actionOf: (options: Options) => VolumeAction): void => {
+  const acting = (command: Command, actionOf: ActionOf): void => {
     command.option("--member <number>", "which member, if the volume has several");
     inquire(command, ([typed = ""]) => ({
-      ask: (client) => {
+      ask: async (client) => {
         const options = command.opts<Options>();
         // The list shows a member as NAME/NUMBER.
         const [name = "", member = options.member] = typed.split("/");
-        return follow(client, name, { ...actionOf(options), member: numberOf(member) }, tell);
+        const number = numberOf(member);
+        const action = await actionOf(options, client, name);
+        return follow(client, name, { ...action, member: number }, tell);
       },
       show: showWhy,
     }));
@@ -53,16 +62,11 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
   acting(add("replace <name>", "let a member start empty; its data stays as an old copy"), () => ({
     action: "replace",
   }));
-  acting(
-    add(
-      "restore <name>",
-      "restart its tasks with earlier data; the present data stays as an old copy",
-    )
-      .option("--backup <id>", "'latest', or an id that 'covey volumes backups' lists")
-      .option("--snapshot <id>", "a snapshot that 'covey volumes why' lists")
-      .option("--copy <id>", "an old copy that 'covey volumes why' lists"),
-    restoreAction,
-  );
+  acting(restoreCommand(add), (options, client, name) => {
+    const [source, id] = sourceOf(options);
+    if (source === "time") return restoreToTime(client, name, id, tell);
+    return { action: `restore-${source}`, id };
+  });
   acting(
     add("rm <name>", "delete the data of a volume that is not declared any more").option(
       "--copy <id>",
@@ -116,17 +120,35 @@ function registerBackups(
     add("backups <name>", "list its backups with time, size and source, also of earlier data"),
     ([name = ""]) => ({ ask: (client) => listBackups(client, name, tell), show: showBackups }),
   );
+  inquire(
+    add("drill <name>", "restore its newest backup into a second copy, check that, and discard it"),
+    ([name = ""]) => ({ ask: (client) => runDrill(client, name, tell), show: showDrilled }),
+  );
 }
 
-function restoreAction(options: Options): VolumeAction {
-  const [source, other] = (["backup", "snapshot", "copy"] as const).filter(
-    (one) => options[one] !== undefined,
-  );
+function restoreCommand(add: (usage: string, text: string) => Command): Command {
+  return add(
+    "restore <name>",
+    "restart its tasks with earlier data; the present data stays as an old copy",
+  )
+    .option("--backup <id>", "'latest', or an id that 'covey volumes backups' lists")
+    .option(
+      "--time <time>",
+      "with 'pointInTime': a time with its zone, such as 2027-01-05T14:03:00Z",
+    )
+    .option("--snapshot <id>", "a snapshot that 'covey volumes why' lists")
+    .option("--copy <id>", "an old copy that 'covey volumes why' lists");
+}
+
+const sources = ["backup", "time", "snapshot", "copy"] as const;
+
+function sourceOf(options: Options): [(typeof sources)[number], string] {
+  const [source, other] = sources.filter((one) => options[one] !== undefined);
   if (source === undefined || other !== undefined)
     throw new UsageError(
-      "say what to restore, by one of --backup latest, --snapshot ID and --copy ID",
+      "say what to restore, by one of --backup latest, --time TIME, --snapshot ID and --copy ID",
     );
-  return { action: `restore-${source}`, id: options[source] ?? "" };
+  return [source, options[source] ?? ""];
 }
 
 function numberOf(member: string | undefined): number | undefined {

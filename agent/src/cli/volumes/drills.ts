@@ -1,0 +1,68 @@
+/** `covey volumes drill`, and the words for what restores and drills have proven. */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ApiClient, VolumeView } from "../../contract/index";
+import { formatDuration, formatRelative } from "../../contract/text/durations";
+import { cell } from "../table";
+
+const everyMs = 500;
+/** Enough for the election of a master and the return of its store. */
+const patienceMs = 60_000;
+
+/** The cluster goes on if this is interrupted. Throws Error unless the drill passes. */
+export async function runDrill(
+  client: Pick<ApiClient, "actOnVolume" | "volume">,
+  name: string,
+  tell: (sentence: string) => void,
+): Promise<VolumeView> {
+  let [volume, told] = [await client.actOnVolume(name, { action: "drill" }), ""];
+  while (volume.drill?.doing !== undefined) {
+    if (volume.drill.doing !== told) tell((told = volume.drill.doing));
+    await sleep(everyMs);
+    volume = await client.volume(name, { signal: AbortSignal.timeout(patienceMs) });
+  }
+  const { postponed, failure } = volume.drill ?? { postponed: "its backup was removed" };
+  if (postponed !== undefined)
+    throw new Error(`the drill of volume '${name}' came to no result: ${postponed}`);
+  if (failure !== undefined) throw new Error(`the drill of volume '${name}' failed: ${failure}`);
+  return volume;
+}
+
+export function showDrilled({ spec, lastRestore }: VolumeView): string {
+  const unchecked = lastRestore?.isChecked
+    ? ""
+    : "Only restic has checked the files. To let a program open them, set 'backup.drill.command'.\n";
+  const took = formatDuration(lastRestore?.tookMs ?? 0);
+  return `the drill of volume '${spec.name}' passed in ${took}\n${unchecked}`;
+}
+
+/** undefined: no restore has worked yet. */
+function lastRestoreWords({ lastRestore }: VolumeView, nowMs: number): string | undefined {
+  if (!lastRestore) return undefined;
+  const { atMs, tookMs, isDrill } = lastRestore;
+  return `${formatRelative(atMs, nowMs)}${isDrill ? " in a drill" : ""}, and took ${formatDuration(tookMs)}`;
+}
+
+/** The rows of `covey status`. */
+export function restoreRows(volumes: readonly VolumeView[], nowMs: number): string {
+  return volumes
+    .filter(({ declared, spec }) => declared && spec.backup)
+    .flatMap((volume) => {
+      const words = lastRestoreWords(volume, nowMs);
+      const { name, backup } = volume.spec;
+      if (words !== undefined) return `RESTORE  volume ${name} was last restored ${words}\n`;
+      return backup?.drill ? `RESTORE  volume ${name} has passed no drill yet\n` : [];
+    })
+    .join("");
+}
+
+/** The lines of `covey volumes why`. */
+export function drillLines(volume: VolumeView, nowMs: number): string[] {
+  const { doing, failure, postponed } = volume.drill ?? {};
+  const none = `none yet; 'covey volumes drill ${volume.spec.name}' tries one`;
+  return [
+    `last restore that worked: ${lastRestoreWords(volume, nowMs) ?? none}`,
+    ...(failure === undefined ? [] : [`the last drill failed: ${failure}`]),
+    ...(doing === undefined ? [] : [`a drill runs: ${doing}`]),
+    ...(postponed === undefined ? [] : [`a drill came to no result: ${postponed}`]),
+  ].map((line) => cell(line));
+}
