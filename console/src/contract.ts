@@ -3,6 +3,13 @@
  * values would bring the schemas into the page.
  */
 export { backOffMs, consolePaths, keyOf, mayExec } from "../../agent/src/contract/console";
+export {
+  type Backup,
+  coveredPeriods,
+  listingEnv,
+  parseBackups,
+  periodInWords,
+} from "../../agent/src/contract/text/backup-list";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
 export {
   code,

@@ -34,15 +34,23 @@ export function memberStanding(member: VolumeMemberView, sizeMiB: number): Volum
   return { tone: "warn", label: "Nearly full", summary: full };
 }
 
-/** The worst standing among its members, its backup and its storage. */
+/** The worst standing among its members, its backup, its drill and its storage. */
 export function volumeStanding(volume: VolumeView): VolumeStanding {
   const { members, spec, backupError } = volume;
   const all = members.map((member) => memberStanding(member, spec.sizeMiB));
   if (backupError !== undefined)
     all.push({ tone: "bad", label: "Backup fails", summary: `its backup failed: ${backupError}` });
-  all.push(...storageStandings(volume));
+  all.push(...drillStandings(volume), ...storageStandings(volume));
   const [worst] = all.sort((a, b) => compareTones(a.tone, b.tone));
   return worst ?? { ...byState.pending, summary: "it has no member yet" };
+}
+
+function drillStandings({ drill = {} }: VolumeView): VolumeStanding[] {
+  const { failure, isOverdue, doing, postponed = doing ?? "it has not begun" } = drill;
+  if (failure !== undefined)
+    return [{ tone: "bad", label: "Drill fails", summary: `its drill failed: ${failure}` }];
+  const summary = `its drill is overdue: ${postponed}`;
+  return isOverdue ? [{ tone: "warn", label: "Drill overdue", summary }] : [];
 }
 
 /** One for each problem that the volume's shared storage reports. */

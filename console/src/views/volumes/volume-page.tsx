@@ -1,5 +1,4 @@
-import type { ComponentChildren, VNode } from "preact";
-import type { VolumeView } from "../../contract";
+import type { VNode } from "preact";
 import { post, v1 } from "../../live/api";
 import { live } from "../../live/cluster";
 import { volumeCall } from "../../program/calls";
@@ -14,11 +13,10 @@ import { Status } from "../../ui/badge";
 import { Callout, Page, Section } from "../../ui/page";
 import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
-import { RunNow } from "../jobs/job-actions";
-import { Dots, NextTime } from "../jobs/job-parts";
 import { NodeLink } from "../tasks/task-links";
+import { Backups } from "./backups";
 import { memberStanding, nearlyFull, storageStandings, volumeStanding } from "./standing";
-import { Fullness, LastBackup, type MemberProps, Users } from "./volume-parts";
+import { Fullness, type MemberProps, Users } from "./volume-parts";
 
 const list = { label: "Volumes", href: links.volumes };
 
@@ -117,51 +115,5 @@ function TakeSnapshot({ volume: { spec, declared }, member }: MemberProps): VNod
         btrfs, the task is paused while the last changed files are copied.
       </p>
     </Action>
-  );
-}
-
-function Backups({ volume }: { readonly volume: VolumeView }): VNode {
-  const { name, backup } = volume.spec;
-  const job = backup && live.jobs.get(`backup-${name}`);
-  const [nextMs] = job?.nextMs ?? [];
-  return (
-    <Section title="Backups" aside={job && <RunNow job={job.spec.name} label="Back up now" />}>
-      {backup ? (
-        <dl class="card pairs">
-          <Pair term="Last read back">
-            <LastBackup volume={volume} />
-          </Pair>
-          <Pair term="Repository">{backup.repository}</Pair>
-          {job && (
-            <Pair term="Results">
-              <a href={links.job(job.spec.name)}>{job.spec.name}</a> <Dots job={job} />
-            </Pair>
-          )}
-          {job && nextMs !== undefined && (
-            <Pair term="Next">
-              <NextTime job={job} atMs={nextMs} />
-            </Pair>
-          )}
-        </dl>
-      ) : (
-        <p class="card pending">
-          This volume has no backups. Give it a <code>backup</code> in your program.
-        </p>
-      )}
-    </Section>
-  );
-}
-
-interface PairProps {
-  readonly term: string;
-  readonly children: ComponentChildren;
-}
-
-function Pair({ term, children }: PairProps): VNode {
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>{children}</dd>
-    </div>
   );
 }

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import type { VolumeMemberView, VolumeView } from "../../contract";
+import { formatDuration, type VolumeMemberView, type VolumeView } from "../../contract";
 import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { formatSize } from "../../text/amounts";
@@ -47,4 +47,16 @@ export function LastBackup({ volume }: Pick<MemberProps, "volume">): VNode {
       </>
     );
   return <span class="quiet">{volume.spec.backup ? "none yet" : "no backups"}</span>;
+}
+
+/** The last restore or drill that has worked. */
+export function LastRestore({ volume }: Pick<MemberProps, "volume">): VNode {
+  const { lastRestore, spec } = volume;
+  if (!lastRestore) return <span class="quiet">{spec.backup ? "never tried" : "–"}</span>;
+  return (
+    <>
+      <RelativeTime atMs={lastRestore.atMs} />
+      <span class="quiet">, took {formatDuration(lastRestore.tookMs)}</span>
+    </>
+  );
 }

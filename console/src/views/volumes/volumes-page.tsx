@@ -10,7 +10,7 @@ import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { NodeLink } from "../tasks/task-links";
 import { volumeStanding } from "./standing";
-import { Fullness, LastBackup, type MemberProps, Users } from "./volume-parts";
+import { Fullness, LastBackup, LastRestore, type MemberProps, Users } from "./volume-parts";
 
 const columns: readonly Column<MemberProps>[] = [
   {
@@ -29,6 +29,7 @@ const columns: readonly Column<MemberProps>[] = [
   { title: "Used", cell: (row) => <Fullness {...row} /> },
   { title: "Mounted by", cell: (row) => <Users {...row} /> },
   { title: "Backup read back", cell: ({ volume }) => <LastBackup volume={volume} /> },
+  { title: "Restore worked", cell: ({ volume }) => <LastRestore volume={volume} /> },
 ];
 
 export function VolumesPage(): VNode {
