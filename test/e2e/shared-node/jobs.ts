@@ -13,6 +13,10 @@ import { place, project, setResources } from "./node";
 /** Each look starts `covey`, which takes the processor from the jobs. */
 const looks = { deadlineMs: 120_000, everyMs: 1000 };
 
+/** A reader who comes only when the log is full is rightly warned, so the flood waits for the reader. */
+const loud =
+  'seq 2; until [ -e /dev/shm/go ]; do sleep 0.1; done; seq 3 20000 | sed "s/$/ $(printf %0990d 0)/"';
+
 function job(name: string, command: string, more: Record<string, unknown> = {}): unknown {
   const node = { depends_on: ["covey_node.n1"] };
   const access = "${covey_cluster.c.access_key}";
@@ -29,7 +33,7 @@ function write(migration = "echo tables are ready", shop: Record<string, unknown
         after: ["${covey_job.ingest.name}", "${covey_job.clean.name}"],
       }),
       huge: job("huge", "true", { memory_mib: 1_000_000, start_within_ms: 1000 }),
-      loud: job("loud", 'seq 20000 | sed "s/$/ $(printf %0990d 0)/"', { keep: { output_kib: 0 } }),
+      loud: job("loud", loud, { keep: { output_kib: 0 } }),
       asked: job("asked", 'echo "asked for $*"; exit 7', { retries: 0 }),
       migrate: job("migrate", migration),
     },
@@ -57,9 +61,9 @@ function runs(name: string): Promise<RunView[]> {
   return withoutRemarks.json("runs", name);
 }
 
-/** The ids of the service's containers. */
-async function containers(): Promise<string[]> {
-  const filter = ["--filter", `label=covey.cluster=${place.name}`, "--filter", "name=covey-shop"];
+/** The ids of the containers of this service or job. */
+async function containers(of = "shop"): Promise<string[]> {
+  const filter = ["--filter", `label=covey.cluster=${place.name}`, "--filter", `name=covey-${of}`];
   return (await run("docker", ["ps", "-q", ...filter])).trim().split("\n").sort();
 }
 
@@ -107,7 +111,13 @@ describe("jobs", () => {
   });
 
   it("show all of their output, though their log rotates", async () => {
-    const { code, stdout, stderr } = await covey.tries("run", "loud");
+    let shown = "";
+    const running = covey.with({ onOutput: (text) => (shown += text) }).tries("run", "loud");
+    await waitFor({ what: "the first lines", deadlineMs: 60_000, everyMs: 50 }, () =>
+      Promise.resolve(/^2$/m.test(shown) || undefined),
+    );
+    await run("docker", ["exec", ...(await containers("loud")), "touch", "/dev/shm/go"]);
+    const { code, stdout, stderr } = await running;
     const numbers = stdout.trimEnd().replaceAll(/ 0+$/gm, "").split("\n");
     const firstWrong = numbers.findIndex((text, index) => text !== String(index + 1));
     const seen = { code, lines: numbers.length, firstWrong, stderr };
