@@ -64,6 +64,20 @@ export class ValkeyContainers {
     this.#addresses.set(member, await this.#inspect(member, format));
   }
 
+  /** Runs a drill's check on a copy, with the secrets of member 0. */
+  checkCopy(copy: string): Promise<CommandResult> {
+    const mounts = [
+      `${program}/member:/program:ro`,
+      `${join(this.#folder, "secrets-0")}:/run/secrets:ro`,
+      `${this.dataOf(copy)}:/data`,
+    ];
+    return attempt("docker", [
+      ...[...engine, "run", "--rm", "--user", "999:999", "--read-only", "--tmpfs", "/tmp:size=1m"],
+      ...["--network", "none", ...mounts.flatMap((one) => ["--volume", one])],
+      ...[this.#image, "sh", "/program/check-copy.sh"],
+    ]);
+  }
+
   async kill(...members: number[]): Promise<void> {
     const names = members.map((member) => this.#container(member));
     await attempt("docker", [...engine, "rm", "--force", ...names]);

@@ -3,7 +3,7 @@
  * are cut off, start in each order, and change their number, while a client writes.
  */
 import { once } from "node:events";
-import { rmSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -255,6 +255,20 @@ it("takes a backup only from a current member, and member 0 starts alone with it
   await whole();
   await set.kill(0);
   expect(await send(set.serverOf(await whole()), ["get", "when"])).toContain("before");
+});
+
+it("passes a drill only with a backup that Valkey can load", async () => {
+  await set.copyData("drilled", "backup");
+  const loaded = { code: 0, stdout: expect.stringMatching(/db0:keys=[1-9]/) as string };
+  // A preempted check runs again on the same copy.
+  for (let round = 0; round < 2; round++)
+    expect(await set.checkCopy("drilled")).toMatchObject(loaded);
+  const files = join(set.dataOf("drilled"), "appendonlydir");
+  for (const name of readdirSync(files))
+    if (name.includes(".base.")) writeFileSync(join(files, name), "junk\n");
+  expect((await set.checkCopy("drilled")).stderr).toContain("cannot load the backup");
+  rmSync(files, { recursive: true });
+  expect(await set.checkCopy("drilled")).toMatchObject({ code: 1 });
 });
 
 it("takes over the dump of a plain Valkey, and reports when its memory is full", async () => {

@@ -147,6 +147,7 @@ function membersOf(
       "/usr/local/sbin/valkey-cli": File.program(join(program, "valkey-cli.sh"), { mode: "755" }),
     },
     start: ["perl", "/program/member.pl"],
+    checkCopy: ["sh", "/program/check-copy.sh"],
     sharedPorts: [port, peerPort],
     ports: [{ name: "status", port: 0 }],
     passwords: { password, members: undefined },
