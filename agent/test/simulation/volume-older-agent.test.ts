@@ -46,6 +46,21 @@ describe("while an agent of 0.2.0 is in the cluster", () => {
     await expect(world.settled(volumes.putVolume(spec, [], "offered"))).rejects.toThrow(upgrade);
   });
 
+  it("no volume has a drill or a log, and none is restored to a time", async () => {
+    const cluster = await deployed(1);
+    const upgrade = "upgrade first the agents of n4";
+    await cluster.world.settled(cluster.jobs.startRun("backup-data", { args: [], env: {} }));
+    await cluster.until("the backup", () => cluster.jobs.job("backup-data").open === 0);
+    const toTime = { action: "restore-time", time: "2027-01-05T14:03:00Z" } as const;
+    for (const action of [toTime, { action: "drill" } as const])
+      await expect(cluster.act("data", action)).rejects.toThrow(upgrade);
+    for (const more of [{ drill: { command: ["true"] } }, { pointInTime: true }])
+      await expect(cluster.declare("data", { backup: { ...backup, ...more } })).rejects.toThrow(
+        upgrade,
+      );
+    await cluster.settled(0);
+  });
+
   it("members are not restored, and no volume is renamed", async () => {
     const cluster = await deployed(3);
     const upgrade = "upgrade first the agents of n4";

@@ -81,7 +81,7 @@ if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ]; then
   echo "The volume has become empty. Its backups with files are kept, and the newest has $last_files."
 fi
 
-# docs/guides/drills.md describes the manifest. A member that does not archive yet has none.
+# docs/systems/own-system.md describes the manifest. A member that does not archive yet has none.
 log=
 if [ -n "$COVEY_LOG" ] && grep -Eqsx '[0-9a-z-]+ [0-9]+ [0-9]+ [0-9]+(\.[0-9]+)?' /data/archive/manifest; then
   read -r line first last until </data/archive/manifest || true
