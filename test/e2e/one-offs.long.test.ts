@@ -116,7 +116,7 @@ it("ends when its agent is killed, and says so", async () => {
     run("docker", ["ps", "-q", "-f", `label=covey.cluster=${place.name}`, "-f", "name=web"]);
   const before = await web();
   const agent = await waitFor("the agent's process", () =>
-    processesOf(place.dataDir).find(({ command }) => command.includes("covey.js agent ")),
+    processesOf(place.folder).find(({ command }) => command.includes("covey.js agent ")),
   );
   process.kill(agent.pid, "SIGKILL");
   await shell.shows(/covey: the connection to \S+ broke; its node ends the command/);
