@@ -165,6 +165,7 @@ export { localTime, readLocalTime } from "../lib/calendar/local-time";
 export { next, nextTimes, progressOf, scheduleProblem } from "../lib/calendar/schedule";
 export { compactTime, formatTime, parseTime } from "../lib/calendar/time";
 export { otherReadings, scheduleInWords } from "../lib/calendar/words";
+export { readZonedTime } from "../lib/calendar/zoned-time";
 export type { Schedule, ScheduleProblem } from "../lib/calendar/schedule";
 export { execControlSchema, execMessageBytesMax, execSchema, execStreams } from "./exec";
 export type { ExecControl, ExecEnd, ExecInput, TerminalSize } from "./exec";

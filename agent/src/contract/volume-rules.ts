@@ -1,6 +1,6 @@
 import type { VolumeMount } from "../model/volume/mount";
-import type { VolumeInput } from "../model/volume/volume";
-import { readZonedTime, zonedTimePattern } from "../model/volume/zoned-time";
+import { type VolumeInput, zonedTimePattern } from "../model/volume/volume";
+import { readZonedTime } from "../lib/calendar/zoned-time";
 import { scheduleProblem } from "../lib/calendar/schedule";
 import { isFilter } from "./everywhere";
 import { type RuleProblem, within } from "./rule";

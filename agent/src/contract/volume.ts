@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { readZonedTime } from "../lib/calendar/zoned-time";
 import { membersMax } from "../model/volume/mount";
 import type { Copy, Move, OldCopy, Restored } from "../model/volume/record";
 import {
@@ -7,8 +8,8 @@ import {
   fillingField,
   volumeInputFields,
   type VolumeSpec,
+  zonedTimePattern,
 } from "../model/volume/volume";
-import { readZonedTime, zonedTimePattern } from "../model/volume/zoned-time";
 import { type ParsedOf, schemaOf } from "./from-definition";
 import { withRule } from "./rule";
 import type { Report } from "./service";

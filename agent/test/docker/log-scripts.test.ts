@@ -62,7 +62,9 @@ describeWith("Docker", dockerProbe, "backups with a log", () => {
       for (const outside of [later + 3.5, 1000])
         expect(await restore(outside)).toMatchObject({
           code: 79,
-          output: expect.stringMatching(/^The backups cover 2\S+Z to 2\S+Z\.\nNo backup of 'db'/),
+          output: expect.stringMatching(
+            /^The backups cover 2\S+Z to 2\S+Z\.\nNo backup of 'db'/,
+          ) as string,
         });
     });
 

@@ -56,8 +56,8 @@ it.each(["12:00:00", "12:00:03", "13:00:00"])("takes the backup that %s needs", 
 
 it.each([
   ["2026-01-05 11:00", "must be a time with its zone", 0],
-  ["2026-01-05T09:00:00Z", "lies outside the covered periods", 0],
-  ["2126-01-05T09:00:00Z", "lies in the future", 0],
+  ["2026-01-05T09:00:00Z", "is outside the covered periods", 0],
+  ["2126-01-05T09:00:00Z", "is in the future", 0],
   ["2026-01-05T13:00:00Z", "another has failed (no member is ready)", 1],
 ])("refuses %s with the periods", async (time, why, taken) => {
   const { restore, backups } = cluster(two);

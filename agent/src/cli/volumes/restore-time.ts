@@ -1,9 +1,8 @@
 /** `covey volumes restore --time`: makes sure that a backup covers the time, before anything is restored. */
 import { randomBytes } from "node:crypto";
-import type { ApiClient, VolumeAction } from "../../contract/index";
+import { type ApiClient, readZonedTime, type VolumeAction } from "../../contract/index";
 import { type Backup, coveredPeriods, periodInWords } from "../../contract/text/backup-list";
-import { jobsOf } from "../../model/volume/volume";
-import { readZonedTime, zonedTimePattern } from "../../model/volume/zoned-time";
+import { jobsOf, zonedTimePattern } from "../../model/volume/volume";
 import { RunFollower } from "../jobs/follow-run";
 import { cell } from "../table";
 import { listBackups } from "./backups";
@@ -26,15 +25,15 @@ export async function restoreToTime(
   const time = readZonedTime(typed.trim())?.text;
   if (time === undefined) throw refusal(`must be ${zonedTimePattern.rule}`);
   const ms = Date.parse(time);
-  if (ms > Date.now() + clocksDifferMs) throw refusal("lies in the future");
+  if (ms > Date.now() + clocksDifferMs) throw refusal("is in the future");
   if (backup?.pointInTime && !covers(backups, ms) && isAfterLast(backups, ms)) {
     tell(`no backup has the log up to ${time} yet, so another backup is taken`);
     const failure = await backUp(client, name, tell);
     if (failure !== undefined)
-      throw refusal(`lies after the last backup, and another has failed (${cell(failure)})`);
+      throw refusal(`is after the last backup, and another has failed (${cell(failure)})`);
     backups = await listBackups(client, name, tell);
   }
-  if (!covers(backups, ms)) throw refusal("lies outside the covered periods");
+  if (!covers(backups, ms)) throw refusal("is outside the covered periods");
   return { action: "restore-time", time };
 }
 

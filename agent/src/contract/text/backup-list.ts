@@ -1,4 +1,5 @@
 /** Reads the list of a volume's backups, as its job prints it, for the command line and the console. */
+import { fullTime, parseTime } from "../../lib/calendar/time";
 import { runVariables } from "../../model/volume/run-variables";
 
 /** With these variables, a run of the job that restores only prints the list. */
@@ -37,7 +38,7 @@ export function parseBackups(output: string, ownUid: string): Backup[] {
     const [uid, member, replays] = [field("data"), field("member"), field("replays")];
     return {
       id,
-      time: new Date(field("time") ?? "").toISOString(),
+      time: fullTime(parseTime(field("time") ?? "")),
       files: Number(field("files")),
       bytes: Number(field("bytes")),
       volume: field("volume") ?? "",
@@ -55,7 +56,7 @@ export function parseBackups(output: string, ownUid: string): Backup[] {
 function periodOf(seconds: string): Period {
   const [from = "", until = ""] = seconds
     .split("..")
-    .map((one) => new Date(Math.floor(Number(one) * 1000)).toISOString());
+    .map((one) => fullTime(Math.floor(Number(one) * 1000)));
   return { from, until };
 }
 
@@ -80,7 +81,7 @@ export function coveredPeriods(backups: readonly Backup[]): CoveredPeriod[] {
 
 /** A restore accepts both of the times that it names. */
 export function periodInWords({ from, until, isOwn }: CoveredPeriod): string {
-  const last = new Date(Date.parse(until) - 1).toISOString();
+  const last = fullTime(parseTime(until) - 1);
   const [first, end] = [from, last].map((time) => time.replace(/\.\d+Z$/, "Z"));
   return `${first ?? ""} to ${end ?? ""}${isOwn ? "" : " (other data)"}`;
 }

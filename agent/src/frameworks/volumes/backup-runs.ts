@@ -93,10 +93,7 @@ export class BackupRuns implements JobOwner {
       COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
       COVEY_SOURCE_MEMBER: String(member),
       COVEY_SOURCE_NODE: node,
-      ...(members[0]?.staged?.drill && { COVEY_NO_PRUNE: "1" }),
-      ...(volume.backup?.pointInTime && {
-        COVEY_LOG: acceptsGap(job, node, attempt) ? "any" : "whole",
-      }),
+      ...drillAndLogVariables(volume, acceptsGap(job, node, attempt)),
     };
     // Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
     // name, a container would remove the live locks of the node and of other containers.
@@ -160,6 +157,16 @@ function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt
   const failed = Math.max(0, attempt.failures - kills);
   const turn = Math.max(0, last) + failed + Math.floor(attempt.waitedMs / turnMs);
   return sources[turn % sources.length] ?? 0;
+}
+
+function drillAndLogVariables(
+  { backup, states }: Volume,
+  mayHaveGap: boolean,
+): Record<string, string> {
+  return {
+    ...(states[0]?.staged?.drill && { COVEY_NO_PRUNE: "1" }),
+    ...(backup?.pointInTime && { COVEY_LOG: mayHaveGap ? "any" : "whole" }),
+  };
 }
 
 /** A restore of the cluster has brought the record back, and no node has any of its data. */

@@ -13,7 +13,7 @@ import { ControlError } from "../../ports/control";
 import { hasBackedUp } from "./backup-jobs";
 import { findJob } from "./declaration";
 import type { DiskAccount } from "./disk-account";
-import type { Step } from "./pass";
+import type { Pass, Step } from "./pass";
 import { type Registry, withMember } from "./registry";
 import { nodeForDrill, restoreOf } from "./restore";
 
@@ -62,14 +62,20 @@ function isBackedUp({ world }: Registry, { name }: Volume): boolean {
 
 /** Begins the drills of the schedule. One that cannot begin stays due, and says why. */
 export const drill: Step = (pass) => {
-  const { volume, number, member, registry, account } = pass;
+  const { volume, number, member, registry } = pass;
   const times = volume.removed ? undefined : volume.backup?.drill;
   const { drills = {}, staged } = member;
   if (number > 0 || staged?.drill) return undefined;
   const dueMs = times && (drills.dueMs ?? newlyDue(registry, volume, times));
   if (dueMs !== drills.dueMs) return { ...member, drills: { ...drills, dueMs } };
-  const hasPaused = pass.hasLasted("drill postponed", drills.postponed !== undefined, againMs);
-  if (dueMs === undefined || (drills.postponed !== undefined && !hasPaused)) return undefined;
+  return dueMs === undefined ? undefined : begun(pass);
+};
+
+function begun(pass: Pass): Member | undefined {
+  const { volume, member, registry, account } = pass;
+  const { drills = {} } = member;
+  const isPostponed = drills.postponed !== undefined;
+  if (pass.hasLasted("drill postponed", isPostponed, againMs) !== isPostponed) return undefined;
   pass.memory.since.delete("drill postponed");
   try {
     return requestDrill(registry, account, volume).states[0];
@@ -77,7 +83,7 @@ export const drill: Step = (pass) => {
     if (!(error instanceof ControlError)) throw error;
     return { ...member, drills: { ...drills, postponed: errorMessage(error) } };
   }
-};
+}
 
 /** The present time, if a drill has become due. */
 function newlyDue(registry: Registry, volume: Volume, times: Drill): number | undefined {

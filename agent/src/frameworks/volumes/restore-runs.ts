@@ -2,13 +2,13 @@
  * The runs of one restore: restic fills a copy, and then each check runs on it. All are runs of the same
  * job, so that one `covey logs` shows them.
  */
-import type { RunView } from "../../contract/index";
+import { readZonedTime, type RunView } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
 import type { ServiceSpec } from "../../model/service";
+import { checkCommandOf, checkCopyVariable } from "../../model/volume/check-command";
 import { type Member, runKeyOf, type Staged, type Volume } from "../../model/volume/record";
 import { runVariables } from "../../model/volume/run-variables";
-import { checkCopyVariable, drillDefaults, ownerVariable } from "../../model/volume/volume";
-import { readZonedTime } from "../../model/volume/zoned-time";
+import { drillDefaults, ownerVariable } from "../../model/volume/volume";
 import type { Registry } from "./registry";
 
 /** A restore in place has no `drill`. */
@@ -128,20 +128,5 @@ function commandOf(
   user: User | undefined,
   check: Check,
 ): readonly string[] | undefined {
-  if (check === "own") return backup?.drill?.command;
-  const text = user?.env[checkCopyVariable];
-  if (text === undefined) return undefined;
-  const words = parsed(text);
-  if (Array.isArray(words) && words.every((word) => typeof word === "string")) return words;
-  throw new Error(
-    `${checkCopyVariable} of '${user?.name ?? ""}' is no JSON list of words: write it as ["sh", "/check.sh"]`,
-  );
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return check === "own" ? backup?.drill?.command : user && checkCommandOf(user);
 }

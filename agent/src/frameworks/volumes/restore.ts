@@ -35,8 +35,7 @@ export function requestRestore(
   const [first] = volume.states;
   if (!first || !volume.backup || volume.removed)
     throw refusal(volume, "has no 'backup': declare one, with the repository to restore from");
-  const { backup, time } = (isStaging(first) ? first.staged : undefined) ?? {};
-  if (backup === source.backup && time === source.time) return volume;
+  if (isUnderWay(first, source)) return volume;
   const hasOwnData = !first.restore && volume.states.some(hasData);
   const node = hasOwnData ? chooseNode(registry, account, volume) : undefined;
   if (node !== undefined) {
@@ -46,6 +45,10 @@ export function requestRestore(
   }
   // No task can go on with the present data, or an older master would not know a staged copy.
   return restoredInPlace(registry, volume, source);
+}
+
+function isUnderWay({ staged }: Member, { backup, time }: Source): boolean {
+  return staged?.backup === backup && staged.time === time && !staged.drill;
 }
 
 /** The restore takes over the copy of a drill on that node, because there may be no room for both. */

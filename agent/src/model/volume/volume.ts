@@ -4,7 +4,6 @@ import { jobFields, jobLimits } from "../job";
 import { serviceFields } from "../service";
 import { taskLimits } from "../task/limits";
 import { membersMax, volumePattern } from "./mount";
-import { zonedTimePattern } from "./zoned-time";
 
 /** The framework that keeps volumes, and the role for which their disk is reserved. */
 export const volumesRole = "volumes";
@@ -18,6 +17,13 @@ const longest = jobLimits.longestMs;
 export const backupPattern = {
   regex: /^(latest|[0-9a-f]{8,64})$/,
   rule: "'latest', or the id of a snapshot in restic",
+} as const;
+
+/** A moment as people type it, and as PostgreSQL and `date` print it. It must name its zone. */
+export const zonedTimePattern = {
+  regex:
+    /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d)(?:(:\d\d)(?:\.(\d{1,9}))?)? ?(?:[Zz]|UTC|GMT|([+-])(\d\d)(?::?([0-5]\d))?)$/,
+  rule: "a time with its zone, such as 2027-01-05T14:03:00Z or '2027-01-05 15:03:00+01:00'",
 } as const;
 
 export const dockerVolumePattern = {
@@ -300,12 +306,6 @@ export function jobsOf(volume: string): Record<"backup" | "restore" | "seed", st
 export function memberName(volume: string, member: number): string {
   return `${volume}--at-${member}`;
 }
-
-/**
- * In a service's environment: a command, as a JSON list, that checks a restored copy of its volume.
- * It travels with the service, so it always fits the service's image and files.
- */
-export const checkCopyVariable = "COVEY_CHECK_COPY";
 
 /** Tells the jobs of a volume from a user's own with such a name. It holds the volume's name. */
 export const ownerVariable = "COVEY_VOLUME";

@@ -1,11 +1,4 @@
-/** A moment as people type it, and as PostgreSQL and `date` print it. It must name its zone. */
-const shape =
-  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d)(?:(:\d\d)(?:\.(\d{1,9}))?)? ?(?:[Zz]|UTC|GMT|([+-])(\d\d)(?::?([0-5]\d))?)$/;
-
-export const zonedTimePattern = {
-  regex: shape,
-  rule: "a time with its zone, such as 2027-01-05T14:03:00Z or '2027-01-05 15:03:00+01:00'",
-} as const;
+import { zonedTimePattern } from "../../model/volume/volume";
 
 export interface ZonedTime {
   /** ISO 8601 in UTC, to the microsecond. */
@@ -18,7 +11,8 @@ const mostZoneHours = 14;
 
 /** undefined: the text has no zone, or names no day of the calendar. */
 export function readZonedTime(typed: string): ZonedTime | undefined {
-  const [, day, minute, second = ":00", fraction = "", ...zone] = shape.exec(typed) ?? [];
+  const parts = zonedTimePattern.regex.exec(typed) ?? [];
+  const [, day, minute, second = ":00", fraction = "", ...zone] = parts;
   const local = `${day ?? ""}T${minute ?? ""}${second}`;
   const localMs = Date.parse(`${local}Z`);
   // Date.parse takes 30 February for a day in March.
