@@ -58,6 +58,12 @@ export type { ContainerSizes, YarnProps } from "./systems/hadoop/yarn/props";
 export { Yarn } from "./systems/hadoop/yarn/yarn";
 export { Database } from "./systems/postgres/database/database";
 export type { DatabaseProps } from "./systems/postgres/database/database";
+export type {
+  PointInTime,
+  PostgresBackup,
+  PostgresDrill,
+  RecoveryProps,
+} from "./systems/postgres/point-in-time";
 export { Postgres } from "./systems/postgres/postgres";
 export type { PostgresProps } from "./systems/postgres/postgres";
 export { RabbitMQ } from "./systems/rabbitmq/rabbitmq";

@@ -14,7 +14,14 @@ import type { StormProps } from "./systems/storm/props";
 import { Storm } from "./systems/storm/storm";
 import { Valkey } from "./systems/valkey/valkey";
 import type { ValkeyProps } from "./systems/valkey/valkey";
-import { hdfsUnits, sparkUnits, storeUnits, stormUnits, yarnUnits } from "./systems/units";
+import {
+  hdfsUnits,
+  postgresUnits,
+  sparkUnits,
+  storeUnits,
+  stormUnits,
+  yarnUnits,
+} from "./systems/units";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { memberUnits } from "./units";
@@ -44,7 +51,7 @@ export abstract class SystemTarget extends Construct {
     return this.addSystem(
       Postgres,
       name,
-      inFull<PostgresProps>(`PostgreSQL '${name}'`, props, storeUnits),
+      inFull<PostgresProps>(`PostgreSQL '${name}'`, props, postgresUnits),
     );
   }
 

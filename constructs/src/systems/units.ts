@@ -3,6 +3,7 @@ import { memberUnits, type Units, volumeUnits } from "../kit";
 import type { CephProps } from "./ceph/props";
 import type { HdfsProps } from "./hadoop/hdfs/props";
 import type { YarnProps } from "./hadoop/yarn/props";
+import type { PostgresProps } from "./postgres/postgres";
 import type { SparkProps } from "./spark/props";
 import type { StormProps } from "./storm/props";
 
@@ -10,6 +11,11 @@ const range = { downAfter: "time" } as const;
 
 /** Of PostgreSQL and Valkey, whose props include those for backups. */
 export const storeUnits = { ...memberUnits, ...volumeUnits };
+
+export const postgresUnits: Units<PostgresProps> = {
+  ...storeUnits,
+  pointInTime: { archive: "size" },
+};
 
 export const cephUnits: Units<CephProps> = {
   ...memberUnits,

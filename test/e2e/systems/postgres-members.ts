@@ -92,6 +92,14 @@ export class PostgresMembers {
     return fetch(`${consulUrl}/v1/kv/db/?recurse`, { method: "DELETE" });
   }
 
+  address(member: number): string {
+    return `${network}.${member + 1}`;
+  }
+
+  container(member: number): string {
+    return this.#name(member);
+  }
+
   /** A member's volume. */
   volume(member: number | "backup"): string {
     return join(this.#folder, `volume-${member}`);
@@ -277,6 +285,14 @@ export class PostgresMembers {
     this.#running.delete(replica);
     await change("sync", { sync_standby: kept.join(",") || null });
     await run("docker", ["unpause", this.#name(primary)]);
+  }
+
+  /** Ends the leader at once, and spares the others the wait for the end of its session. */
+  async crash(leader: number): Promise<void> {
+    await run("docker", ["rm", "--force", this.#name(leader)]);
+    this.#running.delete(leader);
+    for (const key of [`members/member${leader}`, "leader"])
+      await fetch(`${consulUrl}/v1/kv/db/uid/${key}`, { method: "DELETE" });
   }
 
   /** Ends all members at once, and leaves their data and keys. */

@@ -1,5 +1,6 @@
 import { type TerraformStack, TerraformVariable } from "cdktf";
 import { synthesized } from "../../../test/synthesized";
+import { Size } from "../../kit";
 import type { PostgresProps } from "./postgres";
 
 const backup = { repository: "/backups", password: "p" };
@@ -48,6 +49,61 @@ describe("addPostgres", () => {
       members: new TerraformVariable(stack, "members", { type: "number" }).numberValue,
     }));
     expect(service.env["MEMBERS"]).toBe("${var.members}");
+  });
+
+  it("archives only with pointInTime, and can always check a restored copy", () => {
+    const plain = declared(() => ({ backup }));
+    expect(plain.service.env).not.toHaveProperty("ARCHIVE_MIB");
+    expect(plain.service.env["COVEY_CHECK_COPY"]).toContain("/program/check_copy.py");
+    const archiving = declared(() => ({ backup, pointInTime: true }));
+    expect(archiving.service.env["ARCHIVE_MIB"]).toBe("0");
+    expect(archiving.volume["backup"]).toEqual({
+      ...(plain.volume["backup"] as object),
+      point_in_time: true,
+    });
+    const limited = declared(() => ({ backup, pointInTime: { archive: Size.gibibytes(2) } }));
+    expect(limited.service.env["ARCHIVE_MIB"]).toBe("2048");
+  });
+
+  it("runs the user's check in place of its own, or with pointInTime after it", () => {
+    const own = { ...backup, check: ["test", "-e", "/data/x"] };
+    expect(declared(() => ({ backup: own })).volume["backup"]).toMatchObject({ check: own.check });
+    const both = declared(() => ({ backup: own, pointInTime: true })).volume["backup"];
+    expect(JSON.stringify(both)).toContain('"/program/current.py","test","-e","/data/x"]');
+    const late = declared((stack) => ({
+      backup: { ...backup, check: new TerraformVariable(stack, "check", {}).listValue },
+      pointInTime: true,
+    }));
+    expect(JSON.stringify(late.volume["backup"])).toMatch(/concat\(.*current\.py.*var\.check/);
+  });
+
+  it("passes a drill's query as one word", () => {
+    const drill = { query: "select 'a'; $(reboot)", database: "shop" };
+    expect(declared(() => ({ backup: { ...backup, drill } })).volume["backup"]).toMatchObject({
+      drill: { command: ["python3", "-B", "/program/query.py", "shop", drill.query] },
+    });
+  });
+
+  it.each<[PostgresProps, string]>([
+    [{ pointInTime: true }, "pointInTime needs backup"],
+    [
+      { backup, pointInTime: true, parameters: { Archive_Command: "true" } },
+      "the parameter Archive_Command conflicts with pointInTime",
+    ],
+    [{ backup: { ...backup, pointInTime: true } }, "backup.pointInTime does not make"],
+    [{ backup: { ...backup, drill: { database: "shop" } } }, "backup.drill.database is 'shop'"],
+    [{ backup: { ...backup, drill: { query: " " } } }, "backup.drill.query is empty"],
+    [
+      { backup: { ...backup, drill: { query: "select 1", command: ["true"] } } },
+      "backup.drill has both",
+    ],
+  ])("refuses %j", (props, why) => {
+    expect(() => declared(() => props)).toThrow(`PostgreSQL 'db': ${why}`);
+  });
+
+  it("leaves archiving to the user's parameters without pointInTime", () => {
+    const { service } = declared(() => ({ parameters: { archive_mode: "on" } }));
+    expect(service.env["PARAMETERS"]).toContain("archive_mode");
   });
 
   it("warns of each parameter that Patroni would drop", () => {

@@ -15,10 +15,13 @@ import { defaultImages } from "../default-images";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
 import { keeperName } from "./database/names";
 import { ignoredParameters } from "./parameters";
+import { archiveEnv, backupOf, checkRecovery, type RecoveryProps } from "./point-in-time";
+import { python } from "./python";
 
-const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
+const ofData = ["snapshots", "restoreFrom", "renamedFrom"] as const;
 
-export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
+export interface PostgresProps
+  extends MemberProps, RecoveryProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
   /** The password of the user `postgres`. @default generated from the cluster's seed */
@@ -57,6 +60,7 @@ export class Postgres implements Usable {
   readonly #databases = new Map<string, string>();
 
   constructor(cluster: BasicGround, name: string, props: PostgresProps) {
+    checkRecovery(`PostgreSQL '${name}'`, props);
     this.port = props.port ?? defaultPort(cluster, name, 5432);
     this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
     this.#server = { cluster, members: this.#set, props, port: this.port };
@@ -109,16 +113,6 @@ export class Postgres implements Usable {
 
 const members = { default: 3, most: 32 };
 const patient = { timeoutMs: 3000 };
-const python = (file: string, ...words: string[]) => [
-  "python3",
-  "-B",
-  `/program/${file}`,
-  ...words,
-];
-
-// The volume gets this check before the members are updated. Those of release 0.2.0 lack the program,
-// and for them it is enough that they are ready.
-const check = ["sh", "-c", '[ ! -e /program ] || exec "$@"', "sh", ...python("current.py")];
 
 function membersOf(props: PostgresProps, port: number): MemberDefinition {
   const { backup, version, parameters = {} } = props;
@@ -135,11 +129,12 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
       ...given(props, ...ofData),
       // After both were off, only the last primary may have all commits.
       ...(props.members === 2 && { essential: true }),
-      ...(backup && { backup: { check, ...backup } }),
+      ...(backup && { backup: backupOf(backup, props) }),
     },
     scratch: { "/tmp": Size.mebibytes(64) },
     program: join(__dirname, "program"),
     start: python("start.py"),
+    checkCopy: python("check_copy.py"),
     sharedPorts: [port],
     ports: ["api", "status"].map((name) => ({ name, port: 0 })),
     consulToken: true,
@@ -152,6 +147,7 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
       LANG: "C.UTF-8",
       MEMBERS: `${props.members ?? members.default}`,
       PARAMETERS: JSON.stringify(parameters),
+      ...archiveEnv(props),
       ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
     },
     container: {

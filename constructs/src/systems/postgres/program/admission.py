@@ -28,7 +28,7 @@ class Admission:
         store = self.choose_store()
         keys = store.read()
         primary = status_at(keys.api_of(keys.leader))
-        if data.is_whole():
+        if data.is_whole() and not data.is_unproven_copy():
             self.await_turn(store, keys)
             version, founds = data.version(), False
         elif rules.is_primary(primary):

@@ -1,11 +1,19 @@
-# The check before a backup. It exits with 0 when this member has every commit up to this moment.
+# The check before and after a backup's snapshot. It exits with 0 when this member has every commit up to
+# this moment. With `pointInTime`, the member's archive has them too.
 
 import http.client
 import os
 import sys
+import time
 
+import mark
+
+# Covey gives the check a minute.
+deadline = time.monotonic() + 55
 connection = http.client.HTTPConnection(os.environ["HOST"], int(os.environ["PORT_STATUS"]))
 connection.request("GET", "/current")
 answer = connection.getresponse()
 if answer.status != 200:
     sys.exit(answer.read().decode())
+if "ARCHIVE_MIB" in os.environ:
+    mark.main(deadline)

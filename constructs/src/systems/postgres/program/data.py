@@ -12,10 +12,15 @@ import subprocess
 import sys
 import time
 
+import wal
+
 VOLUME = "/data"
 DATA = VOLUME + "/postgres"
 # A replica's former data lies here until its new copy has caught up.
 STALE = VOLUME + "/postgres.stale"
+ARCHIVE = VOLUME + "/archive"
+# A restore to a time puts the archives of later backups here.
+REPLAY = VOLUME + "/replay"
 PROGRAMS = "/usr/lib/postgresql"
 # Two of these fit into the 10 s for which the leader's key outlives its Patroni.
 STOPS_WITHIN_S = 4
@@ -26,9 +31,11 @@ def say(text):
 
 
 def write_whole(path, text):
-    # A reader never sees a part of the text.
+    # A reader never sees a part of the text, even after a power cut.
     with open(path + ".new", "w", encoding="utf-8") as file:
         file.write(text)
+        file.flush()
+        os.fsync(file.fileno())
     os.rename(path + ".new", path)
 
 
@@ -46,6 +53,10 @@ def programs_of(version):
     return f"{PROGRAMS}/{version}/bin"
 
 
+def program(name):
+    return f"{programs_of(version())}/{name}"
+
+
 def is_empty():
     try:
         return not os.listdir(DATA)
@@ -58,6 +69,16 @@ def is_whole():
     return os.path.exists(DATA + "/global/pg_control")
 
 
+def is_unproven_copy():
+    # pg_basebackup writes this file first, and syncs all files only at its end. So after a kill or a power
+    # cut, any file may lack its content. The server renames the file when it first starts.
+    try:
+        with open(DATA + "/backup_label", "rb") as file:
+            return b"pg_rewind" not in file.read()
+    except FileNotFoundError:
+        return False
+
+
 def is_replica():
     return os.path.exists(DATA + "/standby.signal")
 
@@ -68,9 +89,17 @@ def version():
 
 
 def control():
-    command = [programs_of(version()) + "/pg_controldata", DATA]
+    command = [program("pg_controldata"), DATA]
     text = subprocess.check_output(command, env={"LC_ALL": "C"}, text=True)
     return dict(re.findall(r"^(.+?): +(.*)$", text, re.MULTILINE))
+
+
+def history(timeline):
+    segment_bytes = int(control()["Bytes per WAL segment"])
+    if timeline == 1:
+        return wal.History(timeline, "", segment_bytes)
+    with open(f"{DATA}/pg_wal/{wal.history_name(timeline)}", encoding="utf-8", errors="replace") as file:
+        return wal.History(timeline, file.read(), segment_bytes)
 
 
 def remembered_config():
@@ -88,9 +117,13 @@ def awaited_standbys():
     return re.findall(r"member\d+|\*", setting[0]) if setting else []
 
 
+def target_of(database):
+    return "dbname='" + re.sub(r"['\\]", r"\\\g<0>", database) + "'"
+
+
 def psql(target, statements, password="", within_s=10):
     # Returns the rows as text. Raises OSError with psql's first line, which quotes no statement.
-    command = [programs_of(version()) + "/psql", "-qAtXw", "-v", "ON_ERROR_STOP=1", target]
+    command = [program("psql"), "-qAtXw", "-v", "ON_ERROR_STOP=1", target]
     env = {**os.environ, "PGPASSWORD": password, "PGCLIENTENCODING": "UTF8"}
     try:
         ended = subprocess.run(
@@ -134,6 +167,14 @@ def stop_server():
     raise OSError(f"PostgreSQL has not stopped within {2 * STOPS_WITHIN_S} s")
 
 
+def rest_archiver():
+    # A shutdown waits until the archiver has caught up. After this signal it archives nothing for a
+    # minute, and the segments stay in pg_wal until it goes on.
+    for process, _ in titled(rb"^postgres: (\S+: )?archiver "):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(process, signal.SIGTERM)
+
+
 def end_foreign_senders():
     # The server waits until each client of replication has confirmed the whole log. Some never do.
     for process, _ in titled(rb"^postgres: .*walsender (?!replicator )"):
@@ -154,7 +195,7 @@ def give_to_postgres():
     # The user `postgres` has another number in each family of images.
     user = pwd.getpwnam("postgres")
     os.chown(VOLUME, user.pw_uid, user.pw_gid)
-    for top in (DATA, STALE):
+    for top in (DATA, STALE, ARCHIVE, REPLAY):
         if not os.path.isdir(top) or os.stat(top).st_uid == user.pw_uid:
             continue
         say(f"giving {top} to the image's user postgres ({user.pw_uid})")
@@ -166,7 +207,7 @@ def give_to_postgres():
 
 
 def server_runs():
-    command = [programs_of(version()) + "/pg_ctl", "status", "--pgdata", DATA]
+    command = [program("pg_ctl"), "status", "--pgdata", DATA]
     return subprocess.run(command, capture_output=True).returncode == 0
 
 
@@ -178,12 +219,19 @@ def forget_server():
 
 def set_aside():
     # Makes room for a new copy. The present data stays if the volume has room for both.
+    # The archive may have other log under the names that the new copy will use.
+    drop_archive()
     if not os.path.exists(STALE):
         os.rename(DATA, STALE)
     shutil.rmtree(DATA, ignore_errors=True)
     paths = (os.path.join(folder, name) for folder, _, files in os.walk(STALE) for name in files)
     if shutil.disk_usage(VOLUME).free < 2 * sum(os.lstat(path).st_size for path in paths):
         drop_stale()
+
+
+def drop_archive():
+    with contextlib.suppress(FileNotFoundError):
+        shutil.rmtree(ARCHIVE)
 
 
 def drop_stale():

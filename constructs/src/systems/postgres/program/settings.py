@@ -33,6 +33,8 @@ class Settings:
         self.version = env.get("MAJOR_VERSION")
         self.parameters = {key.lower(): value for key, value in json.loads(env["PARAMETERS"]).items()}
         self.size_mib = int(env.get("COVEY_MEMBER_MIB") or shutil.disk_usage(VOLUME).total >> 20)
+        # None without `pointInTime`. The value 0 asks for the default.
+        self.archive_mib = (int(env["ARCHIVE_MIB"]) or self.size_mib // 10) if "ARCHIVE_MIB" in env else None
         self.data_uid = env["DATA_UID"]
         self.restore_id = env.get("COVEY_RESTORE_ID")
         self.sql = f"{env['HOST']}:{env['PGPORT']}"
@@ -69,6 +71,11 @@ class Settings:
             config["bootstrap"] = {"initdb": initdb, "dcs": rules.FIRST_CONFIG}
         save_for_patroni(config)
 
+    def for_archive(self):
+        # Replicas archive too, so that a backup has the whole log whichever member it comes from.
+        command = f"python3 -B /program/archive.py %p {self.archive_mib}"
+        return {"archive_mode": "always", "archive_command": command} if self.archive_mib else {}
+
     def for_postgresql(self, version):
         return {
             "listen": self.sql,
@@ -92,6 +99,7 @@ class Settings:
                 # A replica that has just lost its primary may sleep this long before its promotion.
                 "wal_retrieve_retry_interval": "500ms",
                 **self.parameters,
+                **self.for_archive(),
             },
             "pg_hba": [
                 "local all all trust",

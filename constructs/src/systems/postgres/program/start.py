@@ -138,6 +138,8 @@ def main():
     settings = Settings(os.environ)
     data.give_to_postgres()
     data.become_postgres()
+    if not settings.archive_mib:
+        data.drop_archive()
     member = Member(settings)
     signal.signal(signal.SIGTERM, member.stop)
     signal.signal(signal.SIGINT, member.stop)

@@ -39,6 +39,9 @@ def give_up_roles(store, name):
         for _ in range(2):
             data.psql("dbname=postgres", "checkpoint", within_s=CHECKPOINT_WITHIN_S)
         successor = check(store, name)
+    # Clients would wait for the archiver too. The member archives the rest after its next start.
+    if "ARCHIVE_MIB" in os.environ:
+        data.rest_archiver()
     handover.announce(successor)
     deadline = time.monotonic() + ROLES_MOVE_WITHIN_S
     while why := store.read().roles_for(name).why_needed():
