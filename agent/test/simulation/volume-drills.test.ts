@@ -190,8 +190,17 @@ describe("a drill", () => {
     await cluster.pass(65 * minutes);
     expect([causes(), steps()]).toEqual([["drill-overdue"], []]);
     await world.settled(world.services().deleteService("large"));
-    await cluster.until("the drill", () => causes().length === 0, 12 * minutes);
-    expect(view().lastRestore).toBeDefined();
+    const tries = await world.settled(cluster.jobs.runs("restore-data"));
+    expect(tries.map(({ state }) => state)).toEqual(Array(4).fill("stopped"));
+    await drill();
+    expect([causes(), view().lastRestore?.isDrill]).toEqual([[], true]);
+  });
+
+  it("fails without a download if its check could never run", async () => {
+    await deploy({}, { env: { COVEY_CHECK_COPY: "open --all" } });
+    await backUp();
+    await drill();
+    expect([view().drill?.failure, steps()]).toEqual([expect.stringContaining("no JSON list"), []]);
   });
 
   it("goes on after a change of master", async () => {

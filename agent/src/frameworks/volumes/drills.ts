@@ -19,7 +19,8 @@ import { nodeForDrill, restoreOf } from "./restore";
 
 /** The keys of a drill's runs begin with it. */
 const keyPrefix = "drill";
-const againMs = 600_000;
+/** Each try may download the whole backup, so the pause doubles. */
+const pause = { leastMs: 600_000, mostMs: 4 * 3_600_000 } as const;
 const overdue = { leastMs: 3_600_000, mostMs: 24 * 3_600_000 } as const;
 
 /** Throws ControlError if no drill can begin at present. */
@@ -68,14 +69,16 @@ export const drill: Step = (pass) => {
   if (number > 0 || staged?.drill) return undefined;
   const dueMs = times && (drills.dueMs ?? newlyDue(registry, volume, times));
   if (dueMs !== drills.dueMs) return { ...member, drills: { ...drills, dueMs } };
-  return dueMs === undefined ? undefined : begun(pass);
+  return dueMs === undefined ? undefined : begun(pass, dueMs);
 };
 
-function begun(pass: Pass): Member | undefined {
+function begun(pass: Pass, dueMs: number): Member | undefined {
   const { volume, member, registry, account } = pass;
   const { drills = {} } = member;
   const isPostponed = drills.postponed !== undefined;
-  if (pass.hasLasted("drill postponed", isPostponed, againMs) !== isPostponed) return undefined;
+  const halfMs = (registry.host.clock.wallMs() - dueMs) / 2;
+  const pauseMs = Math.min(pause.mostMs, Math.max(pause.leastMs, halfMs));
+  if (pass.hasLasted("drill postponed", isPostponed, pauseMs) !== isPostponed) return undefined;
   pass.memory.since.delete("drill postponed");
   try {
     return requestDrill(registry, account, volume).states[0];

@@ -16,7 +16,7 @@ import { hasService } from "./move";
 import type { Pass, Step } from "./pass";
 import { withMember } from "./registry";
 import { switched } from "./restore";
-import { failureOf, hasFailed, nextCheck, runOf, type Work } from "./restore-runs";
+import { failureOf, hasFailed, nextCheck, obstacleOfCheck, runOf, type Work } from "./restore-runs";
 import { insist } from "./rules";
 
 const againMs = 60_000;
@@ -98,18 +98,24 @@ export const stage: Step = async (pass) => {
 
 async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> {
   const { member } = pass;
-  const { copy, claims, drill } = staged;
+  const { copy, claims } = staged;
   if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is unavailable`);
-  if (!copy.mark) {
-    const made = await pass.make(copy, { needsRoom: drill });
-    return made && { ...member, staged: { ...staged, copy: made } };
-  }
+  if (!copy.mark) return made(pass, staged);
   if (awaitsBackup(pass, staged)) return undefined;
   const run = await runOf(pass, staged);
-  if (hasFailed(run)) return failed(pass, staged, run);
+  // A run that somebody has stopped says nothing about the backup.
+  if (run.state === "stopped") return withoutStaged(member, failureOf(staged, run));
+  if (hasFailed(run)) return failed(pass, staged, failureOf(staged, run));
   const report = await pass.order(copy, { kind: "hold", role: "partial", claims });
   if (!claims.every(({ task }) => report?.users?.includes(task) === false)) return undefined;
   return run.state === "succeeded" ? succeeded(pass, staged, run) : claimed(pass, staged, run);
+}
+
+async function made(pass: Pass, staged: Staged): Promise<Member | undefined> {
+  const obstacle = obstacleOfCheck(pass, staged);
+  if (obstacle !== undefined) return failed(pass, staged, obstacle);
+  const copy = await pass.make(staged.copy, { needsRoom: staged.drill });
+  return copy && { ...pass.member, staged: { ...staged, copy } };
 }
 
 /** A backup that began before the drill prunes the repository. Those that begin later do not. */
@@ -118,11 +124,9 @@ function awaitsBackup({ registry, volume }: Pass, { drill, check, claims }: Stag
   return (findJob(registry.world.jobs, jobsOf(volume.name).backup)?.open ?? 0) > 0;
 }
 
-function failed({ member, registry }: Pass, staged: Staged, run: RunView): Member {
-  const failure = failureOf(staged, run);
+function failed({ member, registry }: Pass, { drill }: Staged, failure: string): Member {
   const rest = withoutStaged(member, failure);
-  // A run that somebody has stopped says nothing about the backup.
-  if (!staged.drill || run.state === "stopped") return rest;
+  if (!drill) return rest;
   return { ...rest, drills: { endedMs: Math.round(registry.host.clock.wallMs()), failure } };
 }
 

@@ -3,6 +3,7 @@
  * job, so that one `covey logs` shows them.
  */
 import { readZonedTime, type RunView } from "../../contract/index";
+import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
 import type { ServiceSpec } from "../../model/service";
 import { checkCommandOf, checkCopyVariable } from "../../model/volume/check-command";
@@ -28,8 +29,12 @@ const reserved = { cpus: 0.1, memMiB: 256 } as const;
 /** Starts the run of the present step, unless it has begun. Throws Error if the step has no command. */
 export function runOf(seen: Seen & { readonly member: Member }, work: Work): Promise<RunView> {
   const { registry, member } = seen;
-  const env = { BACKUP: work.backup, ...variablesOf(work) };
-  const request = { key: runKeyOf(member), args: [], env, spec: definitionOf(seen, work) };
+  const request = {
+    key: runKeyOf(member),
+    args: [],
+    env: variablesOf(work),
+    spec: definitionOf(seen, work),
+  };
   return registry.world.jobs.startRun(work.job, request);
 }
 
@@ -44,6 +49,17 @@ export function nextCheck(seen: Seen, { check, drill, time }: Work): Check | und
   return later[check ?? "none"].find((one) => commandOf(seen.volume, user, one) !== undefined);
 }
 
+/** Why the first check could never run. This is asked first, so that no backup is downloaded in vain. */
+export function obstacleOfCheck(seen: Seen, work: Work): string | undefined {
+  try {
+    const check = nextCheck(seen, work);
+    if (check) commandAndUser(seen, check);
+    return undefined;
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
 export function hasFailed({ state }: RunView): boolean {
   return ["failed", "stopped", "skipped"].includes(state);
 }
@@ -55,9 +71,10 @@ export function failureOf({ check, drill, time }: Work, { job, id, message }: Ru
   return `${what ?? "its restore failed"} (${message}): see 'covey logs ${job}${drill ? `/${id}` : ""}'`;
 }
 
-function variablesOf({ drill, time = "" }: Work): Record<string, string> {
+function variablesOf({ backup, check, drill, time = "" }: Work): Record<string, string> {
   const target = readZonedTime(time);
   return {
+    ...(!check && { BACKUP: backup }),
     ...(drill && { [runVariables.drill]: "1" }),
     ...(target && { [runVariables.time]: target.text, [runVariables.seconds]: target.seconds }),
   };
@@ -80,11 +97,7 @@ function definitionOf(seen: Seen, { job: name, check, drill }: Work): JobSpec | 
  */
 function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
   const { name: volume } = seen.volume;
-  const user = userOf(seen);
-  const [program, ...words] = commandOf(seen.volume, user, check) ?? [];
-  if (!user) throw new Error("no service or job mounts it, so its check has no image: deploy one");
-  if (program === undefined)
-    throw new Error(`'${user.name}' cannot replay a log: restore a backup by its id instead`);
+  const { user, program, words } = commandAndUser(seen, check);
   const { name, keep, overlap, missed, killGraceMs, gpus } = job;
   const { image, provision, memMiB, memLimitMiB = memMiB, volumes = [] } = user;
   return {
@@ -104,6 +117,14 @@ function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
       .filter((mount) => mount.volume === volume)
       .map(({ target, subpath }) => ({ volume, target, subpath })),
   };
+}
+
+function commandAndUser(seen: Seen, check: Check) {
+  const user = userOf(seen);
+  const [program, ...words] = commandOf(seen.volume, user, check) ?? [];
+  if (!user) throw new Error("no service or job mounts it, so its check has no image: deploy one");
+  if (program !== undefined) return { user, program, words };
+  throw new Error(`'${user.name}' cannot replay a log: restore a backup by its id instead`);
 }
 
 function harmless({ container = {} }: User): JobSpec["container"] {
