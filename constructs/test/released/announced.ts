@@ -68,7 +68,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     zookeeperImage,
     rabbitmqImage,
     // The program that keeps a declared database. No member of PostgreSQL has it.
-    /^covey_service\.\w+_service-db-database-shop_\w+\.files$/,
+    /^covey_service\.\w+_service-db-database-shop_\w+\.(files|env\.MEMBERS_SERVICE)$/,
   ],
 };
 

@@ -1,10 +1,14 @@
-/** The service of `addDatabase` against real PostgreSQL, old and new: rights, names, existing data and restores. */
+/** The service of `addDatabase` against real PostgreSQL, old and new: rights, names, locales, existing data, dumps and restores. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { DatabaseProps } from "@covey/constructs";
 import { run } from "../../../scripts/command";
 import {
   ensureOldPostgresImage,
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
+import { ensurePgvectorImage } from "../../../scripts/images/postgres-variants";
+import { repository } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { definitionOf, keeperOf, PostgresMembers, patience } from "./postgres-members";
 
@@ -25,6 +29,15 @@ const schema = `
   create aggregate total(int) (sfunc = int4pl, stype = int); select lo_create(7);
   create function magnitude(int) returns int language internal as 'int4abs';
   create role reader login password 'r'; grant select on orders to reader;`;
+
+const manual = readFileSync(join(repository, "docs/systems/postgres.md"), "utf8");
+
+/** The line of the manual's shell that has this text. */
+function documented(text: string): string {
+  const line = manual.split("\n").find((one) => one.startsWith("covey ") && one.includes(text));
+  if (line === undefined) throw new Error(`the manual has no command with '${text}'`);
+  return line;
+}
 
 describe.each([
   ["18", ensurePostgresImage],
@@ -109,6 +122,41 @@ describe.each([
       await expect(comment(kept)).rejects.toThrow("must be owner");
   });
 
+  it("get what the superuser creates later only by the manual's command", async () => {
+    await declare("shop");
+    await db.exec(0, "psql", "shop", "-c", "create table late (id serial)");
+    await declare("shop");
+    const insert = "insert into late default values returning id";
+    await expect(asOwner("shop", insert)).rejects.toThrow("permission denied");
+    expect(await db.type(documented("give-to-owner.sh"))).toMatchObject({ code: 0 });
+    expect(await asOwner("shop", insert)).toBe("1");
+  });
+
+  it("give their owner the extensions that it could have created itself", async () => {
+    await declare("search", { extensions: ["pg_trgm", "dblink"] });
+    await asOwner("search", "alter extension pg_trgm update; comment on extension pg_trgm is ''");
+    await expect(asOwner("search", "drop extension dblink")).rejects.toThrow("must be owner");
+  });
+
+  it("take a locale, and refuse another one with a way that keeps the data", async () => {
+    const locale = "select datcollate, datctype from pg_database where datname = user";
+    await declare("chat");
+    await asOwner("chat", "create table rooms as select 'lobby' as name");
+    expect(await declare("chat", { locale: "C.utf8" })).toContain("is ready");
+    const refusal = await declare("chat", { locale: "C" });
+    expect(refusal).toContain("has the locale 'C.UTF-8', and PostgreSQL cannot change it to 'C'");
+    expect(await declare("synapse", { locale: "C" })).toContain("is ready");
+    const [copy = ""] = /covey exec db pg_dump .*/.exec(refusal) ?? [];
+    expect(await db.type(copy.replace("NEW", "synapse"))).toMatchObject({ code: 0 });
+    expect(await declare("synapse")).toContain("is ready");
+    expect(await asOwner("synapse", locale)).toBe("C|C");
+    for (const name of ["chat", "synapse"])
+      expect(await asOwner(name, "select name from rooms")).toBe("lobby");
+    expect(await declare("far", { locale: "tlh_QO.UTF-8" })).toMatch(
+      /the image has no locale 'tlh_QO.UTF-8'.* C\.utf8/,
+    );
+  });
+
   it("are refused with the reason, before anything is created", async () => {
     expect(await declare("blog", { extensions: ["pgvector", "citext"] })).toMatch(
       /database 'blog': the image has no extension 'pgvector'\. .*pg_trgm/,
@@ -154,4 +202,106 @@ describe.each([
       "1",
     );
   });
+});
+
+/** Texts that look like the statements which a load leaves out. */
+const lookalikes = "\nGRANT ALL ON notes TO app;\nCOMMIT;\n\\.\nALTER TABLE notes OWNER TO app;\n";
+
+/** Another server's database, with roles that this one lacks. */
+const foreign = `
+  create role app; create role "Old Reader"; create schema addons;
+  create extension citext schema addons; create extension pg_trgm; create extension dblink;
+  grant all on schema public to app; grant usage on schema addons to app; set role app;
+  create table notes (id serial primary key, tag addons.citext, "it's" text);
+  create index on notes using gin ("it's" gin_trgm_ops);
+  insert into notes values (default, 'A', '${lookalikes}');
+  create function words() returns text language sql as $f$ select $t$${lookalikes}$t$ $f$;
+  select lo_from_bytea(7, 'large'); grant select on notes to "Old Reader";
+  alter default privileges grant select on tables to "Old Reader";`;
+
+describe.each([18, 15])("a dump from another server, in PostgreSQL %d", (version) => {
+  const db = new PostgresMembers();
+  let image: string;
+  const declare = (extensions: string[]) =>
+    db.keep(keeperOf(image, "shop", { password, extensions }));
+  const asOwner = (statement: string) => db.login("shop", password, "shop", statement);
+  const load = (input: string) => db.type(`${input} > shop.dump && ${documented("load.sh")}`);
+  const dumps = {
+    plain: "",
+    custom: "--format=custom",
+    tar: "--format=tar",
+    inserts: "--inserts --clean --if-exists",
+    create: "--create",
+  };
+
+  beforeAll(async () => {
+    image = await ensurePgvectorImage(() => undefined);
+    await db.up();
+    await db.start(0, definitionOf({ image, members: 1, version }));
+    await db.ready(0);
+    await db.sql(0, "create database source");
+    await db.exec(0, "psql", "source", "-c", foreign);
+    for (const [file, options] of Object.entries(dumps))
+      await db.type(`covey exec db pg_dump ${options} source > ${file}`);
+    await db.sql(0, "drop database source", 'drop role app, "Old Reader"');
+  });
+  beforeEach(() => declare(["pg_trgm"]));
+  afterEach(async () => {
+    await db.stopKeepers();
+    await db.sql(0, "drop database shop with (force)");
+  });
+  afterAll(() => db.down());
+
+  it.each(["plain", "custom", "tar", "inserts"])("loads from the file '%s'", async (file) => {
+    expect(await load(`cat ${file}`)).toMatchObject({ code: 0, stderr: "" });
+    const same = `select "it's" = '${lookalikes}', words() = "it's", lo_get(7) = 'large' from notes`;
+    expect(await asOwner(same)).toBe("t|t|t");
+    expect(await asOwner("insert into notes default values returning id")).toBe("2");
+    await asOwner("alter table notes add more int; alter extension citext update");
+    await asOwner("drop function words; create table addons.more ()");
+    const extensions = "select string_agg(extname, ' ' order by extname) from pg_extension";
+    expect(await asOwner(extensions)).toBe("citext dblink pg_trgm plpgsql");
+    expect(await db.problemOfKeeper()).toBe("none");
+  });
+
+  it.each([
+    ["sed '/Type: CONSTRAINT/,$d' plain", "the dump lacks its end"],
+    ["sed '/^COPY/q' plain", "the dump lacks its end"],
+    ["head -c -20 custom", "the dump lacks its end"],
+    ["sed 's/ dblink / absent /' plain", '"absent" is not available'],
+    ["cat create", "without --create"],
+    ["covey exec db pg_dumpall", "the dump creates databases itself"],
+    ["gzip < plain", "unpack it"],
+    ["true", "the option -i"],
+  ])("leaves nothing behind after `%s`", async (input, reason) => {
+    const { code, stderr } = await load(input);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(reason)]);
+    expect(await asOwner("select to_regclass('notes'), to_regnamespace('addons')")).toBe("|");
+    expect(await load("cat plain")).toMatchObject({ code: 0 });
+  });
+
+  it("loads a row that is larger than the memory of the database's service", async () => {
+    await asOwner("create table big as select repeat('x', 64 << 20) as text");
+    expect(await db.type("covey exec db pg_dump -Fc shop > big")).toMatchObject({ code: 0 });
+    await asOwner("drop table big");
+    expect(await load("cat big")).toMatchObject({ code: 0 });
+    expect(await asOwner("select length(text) >> 20 from big")).toBe("64");
+  });
+
+  // Only PostgreSQL 18 of this image has pgvector.
+  if (version === 18)
+    it.each([[["vector"]], [[]]])("brings pgvector's index to extensions: %j", async (declared) => {
+      const nearest = "select id from items order by place <-> '[41.9, 0]' limit 1";
+      await declare(["vector"]);
+      await asOwner(`create table items (id int, place vector(2));
+        insert into items select id, array[id, 0] from generate_series(1, 2000) id;
+        create index near on items using hnsw (place vector_l2_ops)`);
+      await db.type("covey exec db pg_dump -Fc shop > vectors");
+      await db.stopKeepers();
+      await db.sql(0, "drop database shop with (force)");
+      await declare(declared);
+      expect(await load("cat vectors")).toMatchObject({ code: 0 });
+      expect(await asOwner(`explain ${nearest}`)).toContain("Index Scan using near");
+      expect(await asOwner(`reindex index near; ${nearest}`)).toBe("42");
+    });
 });

@@ -172,6 +172,17 @@ export class PostgresMembers {
     return code === 0 ? "none" : stdout + stderr;
   }
 
+  /** Runs a line of shell as a user types it. Its `covey exec` reaches member 0 and the newest service of a database. */
+  type(line: string): ReturnType<typeof attempt> {
+    const covey = `covey() {
+      shift; input=; [ "$1" != -i ] || { input=-i; shift; }
+      case $1 in *-database-*) task=$KEEPER ;; *) task=$MEMBER ;; esac; shift
+      docker exec $input "$task" "$@"
+    }`;
+    const env = { ...process.env, MEMBER: this.#name(0), KEEPER: this.#keepers.at(-1) };
+    return attempt("sh", ["-c", `${covey}\n${line}`], { env, cwd: this.#folder });
+  }
+
   /** Logs in to member 0 over the network, as an app does. */
   login(user: string, password: string, database: string, statement: string): Promise<string> {
     const target = ["-h", `${network}.1`, "-U", user, "-d", database];

@@ -84,6 +84,7 @@ describe("addDatabase", () => {
     ["must be written out", (db) => db.addDatabase(db.password)],
     ["already has a database 'a_b'", (db) => ["a_b", "A-b"].map((name) => db.addDatabase(name))],
     ["give each its own entry", (db) => db.addDatabase("shop", { extensions: ["citext, cube"] })],
+    ['such as "C" or "en_US.UTF-8"', (db) => db.addDatabase("shop", { locale: "" })],
     ["must be one line", (db) => db.addDatabase("shop", { password: "secret\n" })],
   ])("refuses with: %s", (text, add) => {
     expect(() => declared(add)).toThrow(text);

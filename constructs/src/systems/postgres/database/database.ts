@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { Fn } from "../../../engine";
 import { checked, File, given, Health, isLate, loginInUrl, Size } from "../../../kit";
 import type { BasicGround, MemberProps, MemberSet, Service, Usable } from "../../../kit";
-import { checkedExtension, keeperName } from "./names";
+import { checkedExtension, checkedLocale, keeperName } from "./names";
 
 export interface DatabaseProps {
   /**
@@ -10,6 +10,12 @@ export interface DatabaseProps {
    * @default none
    */
   readonly extensions?: readonly string[];
+  /**
+   * How the database sorts and classifies text: a locale of the image, such as `C` or `en_US.UTF-8`.
+   * An existing database cannot change it, so the deploy refuses another one.
+   * @default `C.UTF-8` for a new database, and its own for an existing one
+   */
+  readonly locale?: string;
   /** The owner's password, in one line. @default generated from the cluster's seed */
   readonly password?: string;
 }
@@ -50,7 +56,11 @@ export class Database implements Usable {
       (known) => /^[^\r\n]+$/.test(known),
       () => new Error(`${title}: password must be one line that is not empty`),
     );
-    const env = { DATABASE: name, EXTENSIONS: listed(title, props.extensions ?? []) };
+    const env = {
+      DATABASE: name,
+      EXTENSIONS: listed(title, props.extensions ?? []),
+      ...(props.locale !== undefined && { DATABASE_LOCALE: checkedLocale(title, props.locale) }),
+    };
     this.service = addKeeper(server, keeper, env, this.password);
     this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
@@ -111,6 +121,7 @@ function addKeeper(
     files: { "/program": File.program(join(__dirname, "program")) },
     env: {
       ...env,
+      MEMBERS_SERVICE: members.service.name,
       PGHOST: members.hostForClients("primary"),
       PGPORT: `${port}`,
       PGUSER: "postgres",

@@ -39,3 +39,13 @@ export function checkedExtension(title: string, name: string): string {
     () => new Error(`${title}: the extension's name '${name}' ${rule}`),
   );
 }
+
+/** @throws Error if no locale can have this name */
+export function checkedLocale(title: string, locale: string): string {
+  const rule = `must be the name of a locale, such as "C" or "en_US.UTF-8"`;
+  return checked(
+    locale,
+    (known) => /^[A-Za-z][\w.@-]*$/.test(known),
+    () => new Error(`${title}: locale is '${locale}', ${rule}`),
+  );
+}

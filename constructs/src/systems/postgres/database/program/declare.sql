@@ -9,11 +9,15 @@
 
 set covey.name = :'name';
 set covey.extensions = :'extensions';
+set covey.locale = :'locale';
+set covey.members = :'members';
 do $$
 declare
   wanted name := current_setting('covey.name');
   missing text;
   stranger name;
+  declared text := current_setting('covey.locale');
+  present text;
 begin
   select string_agg(quote_literal(one), ', ') into missing
   from unnest(string_to_array(current_setting('covey.extensions'), ',')) one
@@ -32,6 +36,14 @@ begin
     raise 'database ''%'' exists and belongs to the role ''%'', but its owner must have its name. Choose another name, or run: ALTER ROLE % RENAME TO %',
       wanted, stranger, quote_ident(stranger), quote_ident(wanted);
   end if;
+  -- The C library takes en_US.UTF-8 and en_US.utf8 for one locale.
+  select one into present from pg_database, unnest(array[datcollate, datctype]::text[]) one
+  where datname = wanted and declared <> ''
+    and lower(replace(one, '-', '')) <> lower(replace(declared, '-', ''));
+  if found then
+    raise 'database ''%'' has the locale ''%'', and PostgreSQL cannot change it to ''%''. Remove ''locale'', or give it to a database with a new name, deploy, and copy the data: covey exec % pg_dump % | covey exec -i %-database-NEW sh /program/load.sh',
+      wanted, present, declared, current_setting('covey.members'), wanted, current_setting('covey.members');
+  end if;
 end $$;
 
 -- Every role may use `postgres` and `template1` by default. The present roles keep that right,
@@ -49,6 +61,7 @@ from pg_database where datname in ('postgres', 'template1') \gexec
 
 -- A session in `template1` would make a copy of it fail.
 select format('create database %I template template0', :'name')
+  || case :'locale' when '' then '' else format(' locale %L', :'locale') end
 where not exists (select from pg_database where datname = :'name') \gexec
 
 -- A client on a dead server would keep its locks for the kernel's two hours. With these, it loses them
@@ -68,7 +81,16 @@ from pg_database where datname = :'name' \gset
 
 \connect :"name"
 \if :is_new
+  \echo 'covey: giving the database' :'name' 'to its owner'
   \include_relative take-over.sql
+  begin;
+  -- A role that has rights on something here, such as a reader of reports, can still connect.
+  select distinct format('grant connect, temporary on database %I to %s', :'name', refobjid::regrole)
+  from pg_shdepend join pg_database on pg_database.oid = dbid
+  where datname = :'name' and refclassid = 'pg_authid'::regclass \gexec
+  alter database :"name" owner to :"name";
+  revoke all on database :"name" from public;
+  commit;
 \endif
 
 -- The owner may have dropped this schema. It returns only for an extension that is missing.
@@ -76,7 +98,8 @@ select format('create schema if not exists public authorization %I', :'name')
 where not string_to_array(:'extensions', ',') <@ array(select extname::text from pg_extension) \gexec
 
 -- With `cascade`, an extension that needs a schema of its own gets that one.
-select format('create extension if not exists %I schema public cascade', one)
+\include_relative prefer-owner.sql
+select format('call pg_temp.prefer_owner(%L)', format('create extension if not exists %I schema public cascade', one))
 from unnest(string_to_array(:'extensions', ',')) one \gexec
 
 \connect postgres

@@ -13,6 +13,12 @@ if [ -z "$password" ] || [ "$(printf %s "$password" | tr -d '\r\n')" != "$passwo
   exit 1
 fi
 
+# PostgreSQL's own refusal names no locale that would work. The members have the same image.
+if [ -n "${DATABASE_LOCALE-}" ] && ! locale -a | tr -d - | grep -Fqix "$(echo "$DATABASE_LOCALE" | tr -d -)"; then
+  echo "covey: database '$DATABASE': the image has no locale '$DATABASE_LOCALE'. Choose another image, or one of these: $(locale -a | xargs)"
+  exit 1
+fi
+
 statement_failed=3
 
 declare_until_refused() {

@@ -19,5 +19,6 @@ primary="dbname=postgres target_session_attrs=read-write application_name=covey 
 # Runs the file of SQL $1. Further arguments are options of psql.
 run_on_primary() {
   psql --no-psqlrc --no-password --quiet --file "$@" \
-    --set name="$DATABASE" --set extensions="$EXTENSIONS" "$primary"
+    --set name="$DATABASE" --set extensions="$EXTENSIONS" --set locale="${DATABASE_LOCALE-}" \
+    --set members="$MEMBERS_SERVICE" "$primary"
 }

@@ -1,8 +1,7 @@
--- Gives the present database to the role `name`, with what superusers have created in it.
+-- Gives the role `name` what superusers have created in the present database.
 --
--- REASSIGN OWNED refuses the objects of `postgres`, so each object gets a statement. Each statement
--- commits by itself, and an app that still runs as a superuser notices only the short locks.
-\echo 'covey: giving the database' :'name' 'to its owner'
+-- REASSIGN OWNED refuses the objects of `postgres`, so each object gets a statement. Outside a
+-- transaction each commits by itself, and an app that still runs as a superuser notices only short locks.
 
 -- The app's queries wait behind a statement that waits for a lock.
 set lock_timeout = '2s';
@@ -37,12 +36,3 @@ where owner in (select oid from pg_roles where rolsuper)
 order by type = 'sequence' \gexec
 
 reset lock_timeout;
-
-begin;
--- A role that has rights on something here, such as a reader of reports, can still connect.
-select distinct format('grant connect, temporary on database %I to %s', :'name', refobjid::regrole)
-from pg_shdepend join pg_database on pg_database.oid = dbid
-where datname = :'name' and refclassid = 'pg_authid'::regclass \gexec
-alter database :"name" owner to :"name";
-revoke all on database :"name" from public;
-commit;
