@@ -57,6 +57,13 @@ test("status, problems and the metric show one list: errors first, a cause befor
   );
 });
 
+test("status names the versions that services tell, which is no problem", async () => {
+  const spec = toServiceSpec(serviceSchema.parse({ name: "db", image: "db" }), () => "");
+  line.fake.serviceViews = [{ ...sampleService(spec), programVersions: ["Db 1.1", "Db 1.2"] }];
+  const { code, out } = await line.run("status", "--check");
+  expect([code, out]).toEqual([0, expect.stringContaining("\nSERVICE  db runs Db 1.1, Db 1.2\n")]);
+});
+
 test("status --check tells the worst problem by its exit code, and status alone does not", async () => {
   const check = async (...more: string[]) => (await line.run("status", "--check", ...more)).code;
   expect(await check()).toBe(0);

@@ -2,7 +2,7 @@ import { ApiError, UnreachableError } from "../contract/index";
 import type { ApiClient, CallOptions, StandingProblem, StatusView } from "../contract/index";
 import { backupRow } from "./backup/commands";
 import type { Question } from "./question";
-import { notIsolatedRows, showStatus } from "./show";
+import { notIsolatedRows, showStatus, versionRows } from "./show";
 import { cell, table } from "./table";
 import { restoreRows } from "./volumes/drills";
 import { neededRows } from "./volumes/needed-nodes";
@@ -33,12 +33,13 @@ export function statusQuestion({ check }: { readonly check?: true }): Question<S
         (volumes) => restoreRows(volumes, Date.now()) + neededRows(volumes),
         () => "",
       );
+      const versions = client.services(call).then(versionRows, () => "");
       const isIsolating = network !== undefined && network.isolation !== "off";
       const open = isIsolating
         ? client.network(call).then(notIsolatedRows, () => "")
         : Promise.resolve("");
       const problems = problemsBelowStatus(list(client, call));
-      return (await Promise.all([backup, needs, open, problems])).join("");
+      return (await Promise.all([backup, needs, versions, open, problems])).join("");
     },
     ...(check && {
       exitCode: async (client, call) =>

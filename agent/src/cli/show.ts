@@ -44,6 +44,15 @@ function showNetwork(network: NonNullable<StatusView["network"]>): string {
   return `${range}, isolation ${isolation}; this node ${subnet ? `has ${subnet}` : "waits for a subnet"}`;
 }
 
+/** The rows of `covey status` for the services that tell their program's version. */
+export function versionRows(services: readonly ServiceView[]): string {
+  return services
+    .flatMap(({ spec, programVersions }) =>
+      programVersions ? `SERVICE  ${spec.name} runs ${cell(programVersions.join(", "))}\n` : [],
+    )
+    .join("");
+}
+
 /** The rows of `covey status` for the tasks that the isolation does not restrict. */
 export function notIsolatedRows({ notIsolated }: ClusterNetworkView): string {
   return notIsolated

@@ -159,4 +159,16 @@ describe("a service's own problems", () => {
     await cluster.pass(6000);
     expect([problems(), tasks()]).toEqual([[], before]);
   });
+
+  it.each([
+    ["version", ["Db 1.1", "Db 1.2"]],
+    ["blocks", undefined],
+  ])("a passing check '%s' gives the versions %j", async (name, versions) => {
+    await deploy(1, { problems: [{ name, check: { ...check, command: ["tell"] } }] });
+    for (const node of world.names)
+      world.machine(node).engine.program = ({ member = 0 }) =>
+        Promise.resolve({ exitCode: 0, output: member === 1 ? "Db 1.1" : "Db 1.2" });
+    await cluster.pass(11_000);
+    expect([problems(), world.services().services()[0]?.programVersions]).toEqual([[], versions]);
+  });
 });

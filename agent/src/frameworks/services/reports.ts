@@ -23,6 +23,8 @@ interface Watched {
   nextMs: number;
   failures: number;
   report: Report | undefined;
+  /** What a passing `versionCheck` has printed. */
+  version?: string | undefined;
 }
 
 interface Sight {
@@ -52,15 +54,20 @@ export class Reports {
   }
 
   /** Instances that say the same give one report. */
-  viewOf(service: string): Pick<ServiceView, "reports"> {
+  viewOf(service: string): Pick<ServiceView, "reports" | "programVersions"> {
     const byCause = new Map<string, Map<string, Report>>();
-    for (const { service: name, report } of this.watched.values()) {
+    const versions = new Set<string>();
+    for (const { service: name, report, version } of this.watched.values()) {
+      if (name === service && version) versions.add(version);
       if (name !== service || !report) continue;
       const said = byCause.get(report.cause) ?? new Map<string, Report>();
       byCause.set(report.cause, said.set(report.message, report));
     }
     const reports = [...byCause.values()].flatMap((said) => atMost([...said.values()]));
-    return reports.length > 0 ? { reports } : {};
+    return {
+      ...(reports.length > 0 && { reports }),
+      ...(versions.size > 0 && { programVersions: [...versions].sort().slice(0, mostPerCheck) }),
+    };
   }
 
   private askThoseDue(): void {
@@ -86,6 +93,7 @@ export class Reports {
       .catch(tolerate(this.host, "asking an instance for its problems"));
     one.nextMs = nextMs;
     if (!answer) return;
+    one.version = answer.output;
     const report = reportOf(name, answer);
     one.failures = report ? one.failures + 1 : 0;
     one.report = one.failures >= minFailures ? report : undefined;

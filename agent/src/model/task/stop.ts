@@ -44,7 +44,7 @@ export interface MemberAnswer {
   readonly refusal?: string | undefined;
   /** For `is-free-of`: how the check has ended. `refusal` is then its output. */
   readonly exitCode?: number | undefined;
-  /** For `load`: what the command has printed. */
+  /** For `load`, and for a `versionCheck` that passes: what the command has printed. */
   readonly output?: string | undefined;
   /** For `cpu-time`: the time that processors have spent on the container. */
   readonly cpuMs?: number | undefined;

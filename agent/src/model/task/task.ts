@@ -93,6 +93,9 @@ export function leadingNameOf({ dnsNames }: Pick<Template, "dnsNames">): string 
   return dnsNames?.find(({ name }) => leadingNames.includes(name))?.name;
 }
 
+/** While the check of this name in `problems` passes, its output names the program and its version. */
+export const versionCheck = "version";
+
 const problemFields = {
   name: text({ ...dnsNameFields.name, says: "The `cause` of the standing problem." }),
   check: object({

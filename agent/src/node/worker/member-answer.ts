@@ -1,5 +1,6 @@
 import { loadPathVariable } from "../../model/scale";
 import { type MemberAnswer, type MemberQuestion, stopReasonVariable } from "../../model/task/stop";
+import { versionCheck } from "../../model/task/task";
 import type { ProbeFault } from "../../ports/prober";
 import { probeOf, type ProbeWorld, runs } from "./probe";
 import type { Task } from "./task";
@@ -35,7 +36,7 @@ async function report(
   const command = spec.problems?.find(({ name }) => name === problem)?.check.command;
   if (!command) return {};
   const { exitCode, output } = await containers.exec(containerId, command, timeoutMs);
-  if (exitCode === 0) return {};
+  if (exitCode === 0) return problem === versionCheck ? { output } : {};
   const check = `its check '${problem}'`;
   if (exitCode === undefined) return { refusal: `${check} has not ended in ${timeoutMs} ms` };
   return { refusal: output || `${check} ended with exit code ${exitCode}`, exitCode };
