@@ -20,13 +20,19 @@ describe("uses", () => {
       "a database",
       (on) => on.addPostgres("db").addDatabase("shop", { password: "p w" }),
       /"db--primary".*covey_service\.prod_service-db-database-shop_\w+\.name/,
-      /^postgresql:\/\/shop:p%20w@.*"the-url\.uses\.internal".*:5432\/shop$/,
+      /^postgresql:\/\/shop:p%20w@.*"the-url\.uses\.internal".*:5432\/shop\?sslmode=disable$/,
     ],
     [
       "PostgreSQL",
       (on) => on.addPostgres("db", { password: literal("p@${w}"), port: 6543 }),
       /^\$\{covey_service\.prod_service-db_\w+\.name\}--primary$/,
-      /^postgresql:\/\/postgres:p%40%24%7Bw%7D@the-url\.uses\.internal:6543\/postgres$/,
+      /^postgresql:\/\/postgres:p%40%24%7Bw%7D@the-url\.uses\.internal:6543\/postgres\?sslmode=disable$/,
+    ],
+    [
+      "a database with TLS",
+      (on) => on.addPostgres("db", { parameters: { ssl: "on" } }).addDatabase("shop"),
+      /"db--primary"/,
+      /:5432\/shop$/,
     ],
     [
       "RabbitMQ",

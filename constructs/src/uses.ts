@@ -12,6 +12,8 @@ export interface Linkable {
 export interface Usable extends Linkable {
   /** The URL with the password, for a client that has the target under this name in its `links`. */
   urlAt(host: string): string;
+  /** `uses` appends it to the URL, as in `?sslmode=disable`. @default none */
+  readonly urlQuery?: string;
 }
 
 type Texts = Readonly<Record<string, string>>;
@@ -46,7 +48,7 @@ export function withUses(
     checkUse(title, variable, target);
     checkFree(title, variable, host, props);
     links[host] = target.link;
-    urls[variable] = target.urlAt(host);
+    urls[variable] = target.urlAt(host) + (target.urlQuery ?? "");
   }
   return { links: merged(props.links, links), secretEnv: merged(props.secretEnv, urls) };
 }

@@ -30,3 +30,12 @@ function whyIgnored(name: string, value: string): string | undefined {
   if (name === "wal_level" && value === "minimal") return "replicas need 'replica' or 'logical'";
   return fixed[name];
 }
+
+/**
+ * Go's lib/pq insists on TLS unless the URL says otherwise. `url` and `urlAt` do not say it, because
+ * programs append queries of their own to them.
+ */
+export function urlQueryOf(parameters: Readonly<Record<string, string>> = {}): string {
+  const mayHaveTls = Object.keys(parameters).some((name) => name.toLowerCase() === "ssl");
+  return mayHaveTls ? "" : "?sslmode=disable";
+}

@@ -14,7 +14,7 @@ import type {
 import { defaultImages } from "../default-images";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
 import { keeperName } from "./database/names";
-import { ignoredParameters } from "./parameters";
+import { ignoredParameters, urlQueryOf } from "./parameters";
 import { archiveEnv, backupOf, checkRecovery, type RecoveryProps } from "./point-in-time";
 import { python } from "./python";
 
@@ -54,6 +54,8 @@ export class Postgres implements Usable {
   readonly replicas: string;
   /** For `links` of a client: the primary. */
   readonly link: string;
+  /** `uses` appends it to the URL: `?sslmode=disable`, unless `parameters` has `ssl`. */
+  readonly urlQuery: string;
   readonly #set: MemberSet;
   readonly #server: DatabaseServer & { readonly props: PostgresProps };
   /** The names of the databases, by those of their services. */
@@ -63,7 +65,8 @@ export class Postgres implements Usable {
     checkRecovery(`PostgreSQL '${name}'`, props);
     this.port = props.port ?? defaultPort(cluster, name, 5432);
     this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
-    this.#server = { cluster, members: this.#set, props, port: this.port };
+    this.urlQuery = urlQueryOf(props.parameters);
+    this.#server = { cluster, members: this.#set, props, port: this.port, urlQuery: this.urlQuery };
     this.volume = this.#set.volume;
     this.service = this.#set.service;
     this.password = this.#set.password();

@@ -26,6 +26,7 @@ export interface DatabaseServer {
   readonly members: MemberSet;
   readonly props: MemberProps;
   readonly port: number;
+  readonly urlQuery: string;
 }
 
 /** A database with an owner of the same name, closed to other apps. Made by `Postgres.addDatabase`. */
@@ -36,6 +37,8 @@ export class Database implements Usable {
   readonly url: string;
   /** For `links` of a client: the primary. */
   readonly link: string;
+  /** `uses` appends it to the URL: `?sslmode=disable`, unless `parameters` has `ssl`. */
+  readonly urlQuery: string;
   /** It sets the database up at the deploy, and again after a restore. */
   readonly service: Service;
   readonly #login: string;
@@ -64,6 +67,7 @@ export class Database implements Usable {
     this.service = addKeeper(server, keeper, env, this.password);
     this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
+    this.urlQuery = server.urlQuery;
     this.#host = this.#whenReady(members.hostOf("primary"));
     this.link = this.#whenReady(`${members.service.name}--primary`);
     this.url = this.#urlOf(this.#host);
