@@ -94,6 +94,15 @@ export const systemProblems: readonly SystemProblem[] = [
   },
   {
     system: "PostgreSQL",
+    services: ["NAME"],
+    cause: "version",
+    meaning: "The members run a minor version that lacks security fixes.",
+    remedy:
+      "Set the `minorVersion` that the message names, and deploy. `allowOldVersion: true` turns the warning off.",
+    page: "systems/postgres",
+  },
+  {
+    system: "PostgreSQL",
     services: ["NAME-database-DATABASE"],
     cause: "database",
     meaning: "SQL has dropped a declared database or extension, or has changed the owner.",

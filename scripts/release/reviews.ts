@@ -1,5 +1,5 @@
 /** No test finds a security notice or the end of a version's support, so a release needs a recent review. */
-import { defaultImageTable } from "../../constructs/src/systems/default-images";
+import { defaultImageTable, mendedPostgres } from "../../constructs/src/systems/default-images";
 import {
   consulRelease,
   consulReviewed,
@@ -15,6 +15,7 @@ interface Review {
 
 const validForDays = 90;
 const dayMs = 86_400_000;
+const images = "constructs/src/systems/default-images.ts";
 const supply = "provider/src/connection/supply";
 
 /** Every program of others whose version Covey chooses for its users. */
@@ -22,8 +23,13 @@ export const reviews: readonly Review[] = [
   ...Object.values(defaultImageTable).map(({ image, reviewed }) => ({
     name: image,
     reviewed,
-    file: "constructs/src/systems/default-images.ts",
+    file: images,
   })),
+  {
+    name: `PostgreSQL ${mendedPostgres.versions.join(", ")}`,
+    reviewed: mendedPostgres.reviewed,
+    file: images,
+  },
   {
     name: `Consul ${consulRelease.version}`,
     reviewed: consulReviewed,

@@ -4,7 +4,7 @@ import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { attempt, run } from "../../scripts/command";
 import { coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
-import { ensurePostgresImage } from "../../scripts/images/postgres-image";
+import { ensureUnwarnedPostgresImage } from "../../scripts/images/postgres-variants";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
 import { Lab } from "../../scripts/lab/lab";
@@ -84,7 +84,7 @@ export class TutorialReader {
     await ensureCaddy();
     this.#images = {
       "haproxy:3.0": await ensureHaproxyImage(quiet),
-      "ghcr.io/zalando/spilo-18:4.1-p2": await ensurePostgresImage(quiet),
+      "ghcr.io/zalando/spilo-18:4.1-p2": await ensureUnwarnedPostgresImage(quiet),
       "restic/restic:0.18.1": await ensureResticImage(quiet),
     };
     await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib: 10_240, cloud });

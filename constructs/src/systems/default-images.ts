@@ -145,6 +145,15 @@ const table = {
   },
 } satisfies Record<string, DefaultImage>;
 
+/**
+ * For each major version of PostgreSQL, the latest release with security fixes. A member that runs an
+ * older one has a standing problem. Source: https://www.postgresql.org/support/security/
+ */
+export const mendedPostgres = {
+  versions: ["18.7", "17.12", "16.16", "15.20", "14.25"],
+  reviewed: "2027-01-03",
+} as const;
+
 export type DefaultImageName = keyof typeof table;
 
 export const defaultImageTable: Readonly<Record<DefaultImageName, DefaultImage>> = table;

@@ -9,6 +9,10 @@ const zookeeperImage = /^covey_\w+\.\w+_\w+-zk(-resize)?_\w+\.(image|former_imag
 /** RabbitMQ's default image, which an existing RabbitMQ keeps. */
 const rabbitmqImage = /^covey_service\.shop_service-bus(-coordinator)?_\w+\.(image|former_images)$/;
 
+/** PostgreSQL's members: their program, the check of their version, and what they tell the agents. */
+const postgresMembers =
+  /^covey_service\.\w+_service-(own-)?db_\w+\.(files|problems|env\.COVEY_(CHECK_COPY|IMPORT_\w+))$/;
+
 /**
  * The attributes, as `TYPE.ID.ATTRIBUTE`, in which today's constructs differ from a release on
  * purpose. The changelog says for each whether it restarts containers.
@@ -19,6 +23,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_node\.shop_boxed_.*\.depends_on$/,
   ],
   "0.2.0": [
+    postgresMembers,
     system,
     zookeeperImage,
     /^covey_node\.shop_node-4_.*\.depends_on$/,
@@ -48,6 +53,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
   ],
   "0.3.0": [
+    postgresMembers,
     system,
     zookeeperImage,
     rabbitmqImage,
@@ -61,10 +67,9 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_service\.lake_service-ceph_\w+\.problems\b/,
     // Spark: also the programs' fallback for an unknown Spark, and its check.
     /^covey_\w+\.\w+-((own-)?spark(-history|-worker)?|report)_\w+\.(files|problems)$/,
-    // The program of PostgreSQL's members.
-    /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],
   "0.4.0": [
+    postgresMembers,
     zookeeperImage,
     rabbitmqImage,
     // The program that keeps a declared database. No member of PostgreSQL has it.

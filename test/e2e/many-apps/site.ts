@@ -8,7 +8,7 @@ import { connect } from "node:tls";
 import { defaultImageTable } from "../../../constructs/src/systems/default-images";
 import { coveyCli } from "../../../scripts/covey";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
-import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
+import { ensureUnwarnedPostgresImage } from "../../../scripts/images/postgres-variants";
 import { ensureValkeyImage } from "../../../scripts/images/valkey-image";
 import { AcmeServer, ensureCaddy } from "../../../scripts/lab/acme-server";
 import { Lab } from "../../../scripts/lab/lab";
@@ -59,7 +59,7 @@ export class Site {
 
   async up(): Promise<void> {
     const images = {
-      [defaultImageTable.postgres.image]: await ensurePostgresImage(quietly),
+      [defaultImageTable.postgres.image]: await ensureUnwarnedPostgresImage(quietly),
       [defaultImageTable.valkey.image]: await ensureValkeyImage(quietly),
       [defaultImageTable.haproxy.image]: await ensureHaproxyImage(quietly),
     };

@@ -14,6 +14,7 @@ import type {
 import { defaultImages } from "../default-images";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
 import { keeperName } from "./database/names";
+import { upgradedImage, versionCheck } from "./minor-version/minor-version";
 import { ignoredParameters, urlQueryOf } from "./parameters";
 import { archiveEnv, backupOf, checkRecovery, type RecoveryProps } from "./point-in-time";
 import { python } from "./python";
@@ -34,6 +35,14 @@ export interface PostgresProps
   readonly image?: string | Image;
   /** The major version of a new database. Existing data keeps its own. @default the image's newest */
   readonly version?: number;
+  /**
+   * Such as `"18.7"`. The deploy builds an image with the newest minor versions from the apt sources
+   * of `image`, and fails unless it gets at least this one. Raise it for later fixes.
+   * @default the image's own
+   */
+  readonly minorVersion?: string;
+  /** Turns off the warning that the members' minor version lacks security fixes. @default false */
+  readonly allowOldVersion?: boolean;
   /** The processors of each member. @default 0.25, and more while the node has idle ones */
   readonly cpus?: number;
   /** The memory of each member. @default 1 GiB */
@@ -64,7 +73,14 @@ export class Postgres implements Usable {
   constructor(cluster: BasicGround, name: string, props: PostgresProps) {
     checkRecovery(`PostgreSQL '${name}'`, props);
     this.port = props.port ?? defaultPort(cluster, name, 5432);
-    this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
+    const { minorVersion: least, image } = props;
+    const built = least === undefined ? {} : { image: upgradedImage(name, least, image) };
+    this.#set = new MemberSet(
+      cluster,
+      name,
+      { ...props, ...built },
+      membersOf(props, this.port),
+    );
     this.urlQuery = urlQueryOf(props.parameters);
     this.#server = { cluster, members: this.#set, props, port: this.port, urlQuery: this.urlQuery };
     this.volume = this.#set.volume;
@@ -152,6 +168,7 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
       PARAMETERS: JSON.stringify(parameters),
       ...archiveEnv(props),
       ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
+      ...(props.allowOldVersion && { ALLOW_OLD_VERSION: "1" }),
     },
     container: {
       // PostgreSQL's server leaves its parent, and Patroni waits until somebody has reaped it.
@@ -161,6 +178,7 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
       shm: Size.mebibytes(256),
       ...(props.cpus === undefined && { cpuHardLimit: false }),
     },
+    problems: { version: versionCheck },
     ...roles,
   };
 }
