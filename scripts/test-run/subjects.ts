@@ -283,7 +283,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: system("postgres"),
-    tests: "postgres postgres-members postgres-databases data-safety-current",
+    tests: "postgres postgres-members postgres-databases postgres-care data-safety-current",
   },
   {
     sources: [

@@ -17,6 +17,8 @@ export class MemoryVolumes {
   unpackMs = 5000;
   /** The `subpaths` of each order with an archive. */
   readonly unpacked: MakeOrder["subpaths"][] = [];
+  /** The `layout` of each such order. */
+  readonly layouts: MakeOrder["layout"][] = [];
   shortage: Shortage | undefined;
   /** Called before the data of a copy is overwritten, unmounted or removed. */
   touching: (what: string, id: string) => void = () => undefined;
@@ -54,8 +56,9 @@ export class MemoryDriver implements VolumeDriver {
     this.disk.records.set(copy.id, copy);
   }
 
-  async make(id: string, { adopted = "", archive, subpaths }: MakeOrder): Promise<"image"> {
+  async make(id: string, { adopted = "", archive, subpaths, layout }: MakeOrder): Promise<"image"> {
     if (archive) this.disk.unpacked.push(subpaths);
+    if (archive) this.disk.layouts.push(layout);
     await this.alone(id, () => this.write(archive ? this.disk.unpackMs : 400));
     this.disk.touching("made", id);
     this.disk.data.set(id, this.disk.named.get(adopted) ?? 0);

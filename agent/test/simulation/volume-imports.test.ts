@@ -86,6 +86,18 @@ it("the node learns the mounted subpaths once, even if a deploy changes them mea
   expect(disk.unpacked).toEqual([["a"]]);
 });
 
+it("the node learns the file that a service needs, only for that service's volume", async () => {
+  const env = { COVEY_IMPORT_NEEDS: "db/mark", COVEY_IMPORT_ADVICE: "load a dump" };
+  await cluster.declare("logs");
+  await cluster.world.put(mounting("db", ["data"], { instances: 0, env }));
+  for (const name of ["data", "logs"]) {
+    await begin(name, "n3");
+    await cluster.pass(10_000);
+  }
+  const { layouts } = cluster.world.machine("n3").volumes;
+  expect(layouts).toEqual([{ file: "db/mark", advice: "load a dump" }, undefined]);
+});
+
 it("members take no import", async () => {
   await cluster.declare("trio", { members: 3 });
   await expect(begin("trio")).rejects.toThrow("its members");

@@ -76,6 +76,17 @@ it.each([".", "note"])("refuses the source %s if no task would see its files", a
   );
 });
 
+it("takes only a source with the file that the volume's program needs", async () => {
+  const layout = { file: "sub/mark", advice: "load a dump" };
+  fs.mkdirSync(join(from, "sub"));
+  fs.writeFileSync(join(from, "sub/mark"), "");
+  await expect(copy(await folderSource(join(from, "sub")), { layout })).rejects.toThrow(
+    "its program needs 'sub/mark', which the source lacks: load a dump",
+  );
+  fs.rmSync(join(to, "mark"));
+  await copy(await folderSource(from), { layout });
+});
+
 it("opens the files of a Mac to all users", async () => {
   await copy({ ...(await folderSource(from)), ignoresOwners: true });
   expect(described(to)).toEqual(

@@ -77,7 +77,7 @@ export class LocalDriver implements VolumeDriver {
   }
 
   async make(id: string, order: MakeOrder, signal?: AbortSignal): Promise<VolumeForm> {
-    const { form: wanted, sizeMiB, adopted, owner, archive, subpaths } = order;
+    const { form: wanted, sizeMiB, adopted, owner, archive, subpaths, layout } = order;
     const folder = this.folderOf(id);
     // Remains of an interrupted attempt.
     await this.clear(folder);
@@ -90,7 +90,8 @@ export class LocalDriver implements VolumeDriver {
     const data = await forms[form].mount(folder);
     if (owner !== undefined) await giveTo(owner, data);
     if (archive) {
-      const target = { folder: data, sizeMiB, owner, subpaths, signal, isImage: form === "image" };
+      const isImage = form === "image";
+      const target = { folder: data, sizeMiB, owner, subpaths, layout, signal, isImage };
       await unpack(await this.options.openArchive(archive), target);
     }
     await syncFolder(data);

@@ -13,6 +13,7 @@ import {
   readHead,
   type TimedEntry,
 } from "../../lib/archive/format";
+import type { Layout } from "../../model/volume/order";
 import { firstDifference } from "./comparison";
 import { mebibyte, needRoom } from "./room";
 import { flush } from "./rsync";
@@ -30,6 +31,7 @@ interface Target {
   readonly owner?: string | undefined;
   /** As in `MakeOrder`. */
   readonly subpaths?: readonly string[] | undefined;
+  readonly layout?: Layout | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -50,19 +52,22 @@ export async function unpack(packed: Readable, target: Target): Promise<void> {
 }
 
 async function fill(reader: ByteReader, target: Target): Promise<void> {
-  const { folder, owner, signal } = target;
+  const { folder, owner, layout, signal } = target;
   const { ignoresOwners } = await readHead(reader);
   const adapt = (entry: TimedEntry): TimedEntry =>
     owner !== undefined ? ownedBy(owner, entry) : ignoresOwners ? openToAll(entry) : entry;
   const writer = new TreeWriter(folder, roomGuard(target));
-  let hasRoot = false;
+  let [hasRoot, hasLayout] = [false, false];
   for await (const entry of readEntries(reader)) {
     signal?.throwIfAborted();
     hasRoot ||= entry.path === ".";
+    hasLayout ||= normalize(entry.path) === layout?.file;
     await writer.add(adapt(entry), readData(reader, Number(entry.size ?? 0)));
   }
   await writer.end();
   await refuseUnseen(target);
+  if (layout && !hasLayout)
+    throw new Error(`its program needs '${layout.file}', which the source lacks: ${layout.advice}`);
   await flush(folder);
   const found = listItems((await folderSource(folder)).items(), signal);
   if (!hasRoot) await found.next();

@@ -1,6 +1,7 @@
 /** Chooses the node for an import's copy, so that the volume's tasks can follow it. */
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import type { NodeSource } from "../../model/volume/import";
+import type { Layout } from "../../model/volume/order";
 import { freshMember, localMiB, type Volume } from "../../model/volume/record";
 import { jobsOf } from "../../model/volume/volume";
 import { ControlError } from "../../ports/control";
@@ -70,6 +71,16 @@ export function mountedParts(registry: Registry, name: string): string[] {
     .users.flatMap((user) => (own.includes(user.name) ? [] : (user.volumes ?? [])))
     .filter(({ volume }) => volume === name)
     .map(({ subpath = "." }) => subpath);
+}
+
+/** What a service that mounts the volume asks of an import, by two variables of its own. */
+export function layoutOf(registry: Registry, name: string): Layout | undefined {
+  for (const { volumes = [], env } of Object.values(registry.host.desired().services)) {
+    const { COVEY_IMPORT_NEEDS: file, COVEY_IMPORT_ADVICE: advice } = env;
+    if (file && volumes.some(({ volume }) => volume === name))
+      return { file, advice: advice ?? "import the folder that has it" };
+  }
+  return undefined;
 }
 
 function nodeOf({ states: [first = freshMember] }: Volume): string | undefined {

@@ -14,7 +14,7 @@ import {
 import { ControlError } from "../../ports/control";
 import { tolerate } from "../kit/unexpected";
 import type { DiskAccount } from "./disk-account";
-import { chooseHome, type ImportRequest, mountedParts } from "./import-home";
+import { chooseHome, type ImportRequest, layoutOf, mountedParts } from "./import-home";
 import type { Pass, Step } from "./pass";
 import { type Registry, withMember } from "./registry";
 import { switched } from "./restore";
@@ -34,8 +34,8 @@ export async function beginImport(
   const archive = source ? await offered(registry, source) : ({ kind: "upload", key } as const);
   await registry.update(() => {
     const next = staging();
-    const subpaths = mountedParts(registry, name);
-    registry.imports.set(name, { key, archive, subpaths, heardMs: clock.nowMs() });
+    const needs = { subpaths: mountedParts(registry, name), layout: layoutOf(registry, name) };
+    registry.imports.set(name, { key, archive, needs, heardMs: clock.nowMs() });
     return [next];
   });
   return viewOf(registry, name, key);
@@ -143,7 +143,7 @@ export const receive: Step = async (pass) => {
     return withoutStaged(member, `its import failed: ${running.failure}`);
   pass.isBusy = true;
   const copy = await pass
-    .make(staged.copy, { archive: running.archive, subpaths: running.subpaths })
+    .make(staged.copy, { archive: running.archive, ...running.needs })
     .catch((error: unknown) => {
       running.failure = errorMessage(error);
       return undefined;

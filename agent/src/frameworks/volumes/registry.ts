@@ -6,7 +6,7 @@ import { Semaphore } from "../../model/semaphore";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { mountOf } from "../../model/volume/mount";
-import type { ArchiveSource, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
+import type { ArchiveSource, MakeOrder, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
 import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
 import type { Catalog } from "../../ports/catalog";
 import { every } from "../../ports/clock";
@@ -49,7 +49,7 @@ interface RunningImport {
   readonly key: string;
   readonly archive: ArchiveSource;
   /** Fixed at the start, because a node would take a changed order for a new one. */
-  readonly subpaths: readonly string[];
+  readonly needs: Pick<MakeOrder, "subpaths" | "layout">;
   /** When its client called last, monotonic. */
   heardMs: number;
   failure?: string | undefined;

@@ -51,8 +51,17 @@ export interface MakeOrder extends Pick<
   readonly archive?: ArchiveSource | undefined;
   /** Tasks mount only these parts of the volume, so the archive must have one of them. */
   readonly subpaths?: readonly string[] | undefined;
+  /** The volume's program finds its data only if the archive has this file. */
+  readonly layout?: Layout | undefined;
   /** The node refuses unless its disk has room for the whole size, whatever the form. */
   readonly needsRoom?: boolean | undefined;
+}
+
+export interface Layout {
+  /** From the volume's top. */
+  readonly file: string;
+  /** What to do with data that lacks it. */
+  readonly advice: string;
 }
 
 /** Where a node gets the archive that fills a new copy. */

@@ -79,7 +79,7 @@ export class Postgres implements Usable {
       cluster,
       name,
       { ...props, ...built },
-      membersOf(props, this.port),
+      membersOf(name, props, this.port),
     );
     this.urlQuery = urlQueryOf(props.parameters);
     this.#server = { cluster, members: this.#set, props, port: this.port, urlQuery: this.urlQuery };
@@ -133,7 +133,7 @@ export class Postgres implements Usable {
 const members = { default: 3, most: 32 };
 const patient = { timeoutMs: 3000 };
 
-function membersOf(props: PostgresProps, port: number): MemberDefinition {
+function membersOf(name: string, props: PostgresProps, port: number): MemberDefinition {
   const { backup, version, parameters = {} } = props;
   return {
     kind: "postgres",
@@ -169,6 +169,8 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
       ...archiveEnv(props),
       ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
       ...(props.allowOldVersion && { ALLOW_OLD_VERSION: "1" }),
+      COVEY_IMPORT_NEEDS: "postgres/PG_VERSION",
+      COVEY_IMPORT_ADVICE: `dump each database of the source with pg_dump, declare it by addDatabase("NAME"), deploy, and run: covey exec -i ${name}-database-NAME sh /program/load.sh < DUMP`,
     },
     container: {
       // PostgreSQL's server leaves its parent, and Patroni waits until somebody has reaped it.
