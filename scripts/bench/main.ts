@@ -27,6 +27,7 @@ import { runNetworkBench } from "./network/network";
 import { runNodeKillBench } from "./node-kill";
 import { runNodesBench } from "./nodes/nodes";
 import { runOwnCodeBench } from "./own-code/own-code";
+import { runPostgresArchiveBench } from "./postgres-archive";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
 import { runSharingBench } from "./sharing/sharing";
@@ -134,6 +135,12 @@ const benches: readonly Bench[] = [
     about: "the start of a task with a volume, and its synchronous writes, beside a plain folder",
     defaultRounds: 7,
     run: runVolumesBench,
+  },
+  {
+    name: "postgres-archive",
+    about: "PostgreSQL with `pointInTime`: pgbench and a switchover's pause, beside one without",
+    defaultRounds: 5,
+    run: runPostgresArchiveBench,
   },
   {
     name: "console",
