@@ -92,6 +92,45 @@ export class Operator {
       isLatest ? "latest" : backup.id,
     );
     this.checker.goBack(subject, backup.holds);
+    if (subject === "db") await this.noteBackupOfRestored();
+  }
+
+  async restoreToTime(): Promise<void> {
+    const { site, checker } = this;
+    await this.backUp("db");
+    await this.writeRows();
+    const wanted = checker.written;
+    const [time = ""] = await site.onPrimary("select clock_timestamp()");
+    await this.writeRows();
+    await site.place.covey("volumes", "restore", "db", "--time", time);
+    // The command has taken the first of them.
+    const [before = "", after = ""] = await this.newBackups(2);
+    checker.promise("db", before);
+    checker.goBack("db", wanted);
+    checker.promise("db", after);
+  }
+
+  async drill(): Promise<void> {
+    await this.site.place.covey("volumes", "drill", "db");
+  }
+
+  /** With `pointInTime`, Covey backs up restored data by itself, which may push an older backup out. */
+  private async noteBackupOfRestored(): Promise<void> {
+    if (!this.site.programs.recovers) return;
+    for (const id of await this.newBackups(1)) this.checker.promise("db", id);
+  }
+
+  /** Waits for so many backups of the database that the operator has not started. */
+  private async newBackups(count: number): Promise<string[]> {
+    const { covey } = this.site.place;
+    const ids = await waitFor("Covey's own backup", patience, async () => {
+      const listed = await covey.json("volumes backups", "db");
+      const added = listed.map(({ id }) => id).filter((id) => !this.knownBackups.has(id));
+      const runs = await covey.json("runs", "backup-db");
+      return added.length === count && runs.every(({ endedMs }) => endedMs !== undefined) && added;
+    });
+    for (const id of ids) this.knownBackups.add(id);
+    return ids;
   }
 
   async restoreMistyped(subject: Subject): Promise<void> {
@@ -267,6 +306,7 @@ export class Operator {
     await site.deploy();
     checker.line += 1;
     checker.written = { files: [], db: db.holds.db };
+    await this.noteBackupOfRestored();
     await checker.expectAll();
     await this.change([replaced("fresh", "fresh", 10)]);
     for (let count = 0; count < keptBackups; count++) await this.backUp("files");

@@ -1,5 +1,5 @@
 /**
- * Plays 103 steps in a seeded order, and checks all data after each. `COVEY_SEED` chooses the seed.
+ * Plays over 100 steps in a seeded order, and checks all data after each. `COVEY_SEED` chooses the seed.
  * `COVEY_STEPS` lists the steps to play instead, such as `write files,move`.
  */
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
@@ -22,6 +22,8 @@ const steps: Readonly<Record<string, Step>> = {
   move: { times: 6, play: (operator) => operator.move() },
   "restore files": { times: 4, play: (operator) => operator.restore("files") },
   "restore rows": { times: 2, play: (operator) => operator.restore("db") },
+  "restore rows to a time": { times: 2, play: (operator) => operator.restoreToTime() },
+  "drill rows": { times: 2, play: (operator) => operator.drill() },
   "restore and undo": { times: 2, play: (operator) => operator.restoreAndUndo() },
   "go back to a snapshot": { times: 2, play: (operator) => operator.snapshotAndGoBack() },
   "delete old copies": { times: 3, play: (operator) => operator.deleteOldCopies(), mayFail: true },
@@ -65,10 +67,12 @@ const steps: Readonly<Record<string, Step>> = {
 
 /** A bucket cannot be unplugged, and is lost with the disks of its own cluster. */
 const needFolders = ["unplug the repository", "lose all disks"];
+const needRecovery = ["restore rows to a time", "drill rows"];
 
-function shuffledSteps(random: SeededRandom, { ceph }: Programs): string[] {
+function shuffledSteps(random: SeededRandom, { ceph, recovers }: Programs): string[] {
   return Object.entries(steps)
     .filter(([name]) => !ceph || !needFolders.includes(name))
+    .filter(([name]) => recovers === true || !needRecovery.includes(name))
     .flatMap(([name, { times }]) =>
       Array.from({ length: times }, () => ({ name, at: random.next() })),
     )

@@ -20,6 +20,8 @@ export interface Programs {
   readonly oldRsyncOn: readonly string[];
   /** The size of the hole in a sparse file. */
   readonly holeMiB: number;
+  /** PostgreSQL has `pointInTime` and a drill. */
+  readonly recovers?: boolean;
   /** With these, the files lie on a Ceph, and their backups in its bucket. */
   readonly ceph?: CephImages;
 }
@@ -27,6 +29,8 @@ export interface Programs {
 export const keptBackups = 2;
 export const repositories = "/tmp/backups";
 const password = "it's a password";
+const never = Schedule.cron("0 0 29 2 *");
+const drill = { every: never, database: "shop", query: "select count(*) >= 0 from rows" };
 
 /** If /tmp/zero-at-stop exists, the task zeroes the second half of a file while it stops. */
 const keeper = `trap '[ -f /tmp/zero-at-stop ] && busybox dd if=/dev/zero of=/data/ending bs=512k seek=1 count=1 conv=notrunc; exit 0' TERM; httpd -p 80; while :; do sleep 60 & wait; done`;
@@ -59,7 +63,10 @@ export class Site {
   };
 
   constructor(readonly programs: Programs) {
-    this.place = new LabCluster(programs.ceph && { memory: Size.gibibytes(8), diskMib: 24_576 });
+    // A drill needs room for one more copy.
+    const plain = programs.recovers ? { diskMib: 16_384 } : {};
+    const withCeph = { memory: Size.gibibytes(8), diskMib: 24_576 };
+    this.place = new LabCluster(programs.ceph ? withCeph : plain);
   }
 
   async up(): Promise<void> {
@@ -104,7 +111,8 @@ export class Site {
         members,
         password,
         replaceAfter: Duration.hours(1),
-        backup: this.backup("db"),
+        backup: { ...this.backup("db"), ...(this.programs.recovers && { drill }) },
+        pointInTime: this.programs.recovers === true,
         ...(databaseFrom !== undefined && { restoreFrom: { ...repository, backup: databaseFrom } }),
         ...(postgresWas !== undefined && { renamedFrom: postgresWas }),
       });
@@ -128,11 +136,11 @@ export class Site {
     });
   }
 
-  /** Only the test starts backups, so it knows what each one must hold. */
+  /** No schedule starts a backup, so the test knows what each one must hold. */
   private backup(folder: string): Backup {
     const sftp = this.place.repository(this.programs.restic);
     const repository = `${sftp.repository}/${folder}`;
-    return { ...sftp, repository, every: Schedule.cron("0 0 29 2 *"), keep: keptBackups };
+    return { ...sftp, repository, every: never, keep: keptBackups };
   }
 
   /** The paths of all files in restic's repositories, each of which holds `/SUBJECT/`. */
