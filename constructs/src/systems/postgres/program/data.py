@@ -170,7 +170,7 @@ def stop_server():
 def rest_archiver():
     # A shutdown waits until the archiver has caught up. After this signal it archives nothing for a
     # minute, and the segments stay in pg_wal until it goes on.
-    for process, _ in titled(rb"^postgres: (\S+: )?archiver "):
+    for process, _ in titled(rb"^postgres: (\S+: )?archiver\b"):
         with contextlib.suppress(ProcessLookupError):
             os.kill(process, signal.SIGTERM)
 
