@@ -47,7 +47,7 @@ export function Backups({ volume }: VolumeProps): VNode {
           </Pair>
           {backup.pointInTime && (
             <Pair term="Covered periods">
-              <Periods key={volume.lastBackupMs} volume={volume} />
+              <Periods key={name} volume={volume} />
             </Pair>
           )}
         </dl>
@@ -89,14 +89,14 @@ function Periods({ volume }: VolumeProps): VNode {
     setBackups(found);
     return `the repository has ${counted(found.length, "backup")} of ${volume.spec.name}`;
   };
-  if (!backups) return <Action needs="startRun" label="Read the repository" perform={read} />;
-  const periods = coveredPeriods(backups);
-  if (periods.length === 0) return <>None yet. A period lies between two backups.</>;
+  const periods = backups && coveredPeriods(backups);
   return (
     <>
-      {periods.map((period) => (
+      {periods?.length === 0 && <div>None yet. A period is the time between two backups.</div>}
+      {periods?.map((period) => (
         <div>{periodInWords(period)}</div>
       ))}
+      <Action needs="startRun" label="Read the repository" perform={read} />
     </>
   );
 }
