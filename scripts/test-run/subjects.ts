@@ -222,7 +222,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes volume-data restores backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data restores point-in-time backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [
@@ -283,7 +283,8 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: system("postgres"),
-    tests: "postgres postgres-members postgres-databases postgres-care data-safety-current",
+    tests:
+      "postgres postgres-members postgres-databases postgres-care data-safety-current point-in-time",
   },
   {
     sources: [
