@@ -96,7 +96,7 @@ describe("a drill", () => {
   it("checks in the service's container, without anything that reaches production", async () => {
     await cluster.declare("log");
     const volumes = ["data", "log"].map((volume) => ({ volume, target: `/${volume}` }));
-    const container = { user: "7", volumes: [{ source: "/srv", target: "/srv" }] };
+    const container = { user: "7", volumes: [{ source: "/srv", target: "/srv", readOnly: false }] };
     await deploy({ backup: drilled }, { volumes, container, network: "host", memMiB: 300 });
     await backUp();
     await drill();

@@ -25,7 +25,7 @@ export interface Backup {
 }
 
 /** Both times are ISO 8601. The period ends just before `until`. */
-export interface Period {
+interface Period {
   readonly from: string;
   readonly until: string;
 }
