@@ -93,6 +93,16 @@ describe("a drill", () => {
     expect([steps(), view().lastRestore?.isChecked]).toEqual([["restic"], undefined]);
   });
 
+  it("keeps its copy off the nodes that the service may not use", async () => {
+    const [value = ""] = world.machines.keys();
+    const constraints = [{ attribute: "node", operator: "CLUSTER", value }] as const;
+    await deploy({ backup: { ...backup, repository: "s3:example.org/backups" } }, { constraints });
+    await backUp();
+    await drill();
+    const attempts = cluster.jobs.job("restore-data").lastEnded?.attempts;
+    expect(attempts?.map(({ node }) => node)).toEqual([value]);
+  });
+
   it("checks in the service's container, without anything that reaches production", async () => {
     await cluster.declare("log");
     const volumes = ["data", "log"].map((volume) => ({ volume, target: `/${volume}` }));

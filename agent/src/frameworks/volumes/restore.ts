@@ -167,10 +167,14 @@ export function nodeForDrill(registry: Registry, account: DiskAccount, volume: V
   const { repository = "", memMiB = 0 } = volume.backup ?? {};
   const rank = ({ node, free }: (typeof roomy)[number]): number =>
     Number(free.memMiB >= memMiB) * 2 + Number(!homes.includes(node));
+  // The constraints of a data system are its service's, and may keep its data off a node.
+  const users = Object.values(registry.host.desired().services).filter(({ volumes }) =>
+    volumes?.some((mount) => mount.volume === volume.name),
+  );
+  const constraints = [volume, ...users].flatMap((one) => one.constraints);
   // A repository in a folder may exist only where the data is.
   const mayHold = (one: (typeof roomy)[number]): boolean =>
-    homes.includes(one.node) ||
-    (!repository.startsWith("/") && !explainNode(volume.constraints, one));
+    homes.includes(one.node) || (!repository.startsWith("/") && !explainNode(constraints, one));
   const [best] = roomy
     .filter(mayHold)
     .sort((a, b) => rank(b) - rank(a) || b.free.memMiB - a.free.memMiB);
