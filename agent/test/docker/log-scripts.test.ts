@@ -79,6 +79,16 @@ describeWith("Docker", dockerProbe, "backups with a log", () => {
       expect(await reaches()).toEqual([4, 4, undefined, undefined]);
     });
 
+    it("count a missing manifest as a gap, and compare the next archive with the last that had one", async () => {
+      await backUp(1, { segments: [1, 4] });
+      bench.hold({ base: "2" });
+      expect(await bench.run("backup", { COVEY_LOG: "whole" })).toMatchObject({ code: 80 });
+      expect(await bench.run("backup", { COVEY_LOG: "any", KEEP: "9" })).toMatchObject({ code: 0 });
+      expect(await backUp(3, { segments: [6, 9] })).toMatchObject({ code: 80 });
+      await backUp(3, { segments: [5, 9] });
+      expect(await reaches()).toEqual([3, undefined, undefined]);
+    });
+
     it("take the volume's own data, and refuse to choose among others", async () => {
       for (const [index, data] of ["aa", "aa", "bb", "bb"].entries())
         await backUp(index + 1, { segments: [1, index + 1] }, { COVEY_DATA: data });

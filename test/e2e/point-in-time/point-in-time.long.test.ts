@@ -237,7 +237,7 @@ describe("with one member", () => {
     });
   });
 
-  it("warns of an archive that has overflown, and refuses the times in its gap", async () => {
+  it("warns of an archive that has overflowed, and refuses the times in its gap", async () => {
     const time = await timeBetweenRows();
     await site.sql("select pg_switch_wal()");
     const noise = "select string_agg(gen_random_uuid()::text, '') from generate_series(1, 2000000)";

@@ -59,7 +59,7 @@ others=$(awk -v data="$COVEY_DATA" '$4 != data' /tmp/backups | grep -c . || true
 # After an upgrade, the previous backup is one without an identity.
 if [ -s /tmp/own ] || [ -z "$COVEY_HAD_BACKUP" ]; then cat /tmp/own; else backups_of -; fi |
   sed -n 1p | with_sizes >/tmp/previous
-read -r _ _ _ _ last_number last_files _ last_member last_node anew last_log _ </tmp/previous || anew=$others
+read -r _ _ _ _ last_number last_files _ last_member last_node anew _ </tmp/previous || anew=$others
 if [ "${last_number:--}" = - ]; then last_number=0; fi
 # Data that began empty beside other backups is marked, so that no restore takes it for their sequel.
 case $anew in
@@ -81,17 +81,22 @@ if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ]; then
   echo "The volume has become empty. Its backups with files are kept, and the newest has $last_files."
 fi
 
-# docs/systems/own-system.md describes the manifest. A member that does not archive yet has none.
+lacks_log() {
+  if [ "$COVEY_LOG" = whole ]; then fail 80 "$1 Another member may have the whole log."; fi
+  echo "$1 No restore reaches the time since the last backup."
+}
+
+# docs/systems/own-system.md describes the manifest.
 log=
 if [ -n "$COVEY_LOG" ] && grep -Eqsx '[0-9a-z-]+ [0-9]+ [0-9]+ [0-9]+(\.[0-9]+)?' /data/archive/manifest; then
   read -r line first last until </data/archive/manifest || true
   log=,log-${snapshot_by}_${line}_${first}_${last}_$until
-  reached=$(echo "${last_log:--}" | awk -F _ -v line="$line" '$2 == line { print $4 }')
+  reached=$(awk -v line="$line" 'split($11, part, "_") && part[2] == line { print part[4]; exit }' /tmp/own)
   if [ -n "$reached" ] && [ "$first" -gt $((reached + 1)) ]; then
-    gap="The archive begins with segment $first, but that of the last backup ends with $reached."
-    if [ "$COVEY_LOG" = whole ]; then fail 80 "$gap Another member may have the segments between them."; fi
-    echo "$gap No restore reaches the time between the two backups."
+    lacks_log "The archive begins with segment $first, but that of the last backup ends with $reached."
   fi
+elif [ -n "$COVEY_LOG" ]; then
+  lacks_log "The archive has no manifest."
 fi
 
 # A master of Covey 0.2.0 gives no identity. Such a run forgets nothing.

@@ -62,7 +62,7 @@ class History(NamedTuple):
 
 
 class Manifest(NamedTuple):
-    # docs/guides/drills.md describes the fields.
+    # docs/systems/own-system.md describes the fields.
     line: str
     first: int
     last: int
