@@ -37,7 +37,7 @@ const withAllCounts: readonly LongTest[] = [
   {
     name: "backup-scripts",
     what: "The scripts of backups with the oldest restic, too.",
-    args: ["--selectProjects", "integration", "--runInBand", "--", "backup-scripts"],
+    args: ["--selectProjects", "integration", "--runInBand", "--", "(backup|log)-scripts"],
   },
   {
     name: "own-project",

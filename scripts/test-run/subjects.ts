@@ -222,7 +222,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes volume-data restores drills point-in-time backup-scripts log-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data restores drills point-in-time backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [

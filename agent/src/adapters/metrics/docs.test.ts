@@ -26,6 +26,8 @@ jobs.views = [{ ...sampleJob("nightly"), nextMs: [1000], lastSuccessMs: 1000 }];
 const volume = {
   spec: { name: "data", sizeMiB: 2, backup: {} },
   members: [{ member: 0, usedMiB: 1 }],
+  lastRestore: { atMs: 1000, tookMs: 1000 },
+  drill: {},
 };
 const certificate = { domains: ["shop.test"], notAfterMs: 1000, problem: "no", delivered: true };
 const scaled = { spec: { name: "shop" }, scale: { load: 1, wish: 1, cause: "load", takenBack: 0 } };
