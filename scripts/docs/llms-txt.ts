@@ -21,7 +21,8 @@ function sectionOf(section: string): string {
 /** A line of the index may have several links. Its note belongs to those before the colon. */
 function linksOf(line: string): string[] {
   const link = /\[([^\]]+)\]\(([^)]+)\)/g;
-  const colon = line.indexOf(": ");
+  // A link's own title may have a colon.
+  const colon = line.replaceAll(link, (one) => "_".repeat(one.length)).indexOf(": ");
   const note = line.slice(colon).replaceAll(link, "$1");
   return Array.from(line.matchAll(link), ({ 1: name = "", 2: path = "", index }) => {
     return `- [${name}](${join("docs", path)})${index < colon ? note : ""}\n`;
