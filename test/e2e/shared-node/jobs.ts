@@ -116,7 +116,7 @@ describe("jobs", () => {
     await waitFor({ what: "the first lines", deadlineMs: 60_000, everyMs: 50 }, () =>
       Promise.resolve(/^2$/m.test(shown) || undefined),
     );
-    await run("docker", ["exec", ...(await containers("loud")), "touch", "/dev/shm/go"]);
+    await run("docker", ["exec", ...(await containers("loud")), "sh", "-c", ": >/dev/shm/go"]);
     const { code, stdout, stderr } = await running;
     const numbers = stdout.trimEnd().replaceAll(/ 0+$/gm, "").split("\n");
     const firstWrong = numbers.findIndex((text, index) => text !== String(index + 1));
