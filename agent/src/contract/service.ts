@@ -271,7 +271,7 @@ export interface ServiceView {
   readonly stopRefused?: StopRefusal | undefined;
   /** The output of the failing checks in `problems`. undefined: none fails. */
   readonly reports?: readonly Report[] | undefined;
-  /** What the check `version` in `problems` prints where it passes, such as `PostgreSQL 18.7`. undefined: nothing. */
+  /** The instances' check `version` prints these texts, such as `PostgreSQL 18.7`. undefined: none passes it. */
   readonly programVersions?: readonly string[] | undefined;
   /** With `domains`, it sums up their certificates. */
   readonly certificate?: CertificateView | undefined;

@@ -148,7 +148,7 @@ export interface VolumeView {
 }
 
 export interface DrillView {
-  /** What the drill does at present. undefined: none runs. */
+  /** The present step of the drill, in words. undefined: no drill runs. */
   readonly doing?: string | undefined;
   /** Why the last drill failed. undefined: it has passed, or none has ended. */
   readonly failure?: string | undefined;

@@ -23,7 +23,7 @@ interface Watched {
   nextMs: number;
   failures: number;
   report: Report | undefined;
-  /** What a passing `versionCheck` has printed. */
+  /** The output of a `versionCheck` that has passed. */
   version?: string | undefined;
 }
 

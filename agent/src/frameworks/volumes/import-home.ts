@@ -73,7 +73,7 @@ export function mountedParts(registry: Registry, name: string): string[] {
     .map(({ subpath = "." }) => subpath);
 }
 
-/** What a service that mounts the volume asks of an import, by two variables of its own. */
+/** A service that mounts the volume can name, in its variables, a file that each import must have. */
 export function layoutOf(registry: Registry, name: string): Layout | undefined {
   for (const { volumes = [], env } of Object.values(registry.host.desired().services)) {
     const { COVEY_IMPORT_NEEDS: file, COVEY_IMPORT_ADVICE: advice } = env;

@@ -60,7 +60,7 @@ export interface MakeOrder extends Pick<
 export interface Layout {
   /** From the volume's top. */
   readonly file: string;
-  /** What to do with data that lacks it. */
+  /** The refusal gives this advice if the archive lacks the file. */
   readonly advice: string;
 }
 
