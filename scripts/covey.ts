@@ -34,7 +34,7 @@ interface Answers extends Pick<Views, Listing> {
   "volumes why": Views["volume"];
 }
 
-interface CoveyOptions extends Pick<CommandOptions, "cwd" | "deadlineMs" | "onOutput"> {
+interface CoveyOptions extends Pick<CommandOptions, "cwd" | "deadlineMs" | "onOutput" | "signal"> {
   /** Added to the project's environment. */
   readonly env?: NodeJS.ProcessEnv;
   /** Appended to each command. */

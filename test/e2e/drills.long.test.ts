@@ -2,11 +2,12 @@
  * Drills and a restore to a time on one real node, for a program that Covey does not know. It keeps the
  * rules of docs/systems/own-system.md: it appends notes to a file, and to a log in its archive.
  */
-import { mkdirSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { load, newPage, openBrowser, visit } from "../../scripts/console/browser";
+import { processesOf } from "../../scripts/demo/processes";
 import { ensureResticImage } from "../../scripts/images/restic-image";
-import { waitFor } from "../../scripts/wait";
+import { waitFor, waitToPass } from "../../scripts/wait";
 import { button, confirm, expectShown, watchForFaults } from "./console-browser";
 import { OneNode } from "./one-node";
 import { expectDone, TerraformProject } from "./terraform-project";
@@ -85,6 +86,22 @@ it("fails a drill on bad data, and the remedy ends the problem", async () => {
   await covey("run", "backup-notes");
   expect(await covey("volumes", "drill", "notes")).toMatch(/^the drill .* passed in .*s\n$/);
   expect([await causes(), (await view()).members[0]?.tasks]).toEqual([[], before]);
+});
+
+it("passes a drill after its command and its agent were killed, and keeps no second copy", async () => {
+  const stop = new AbortController();
+  const interrupted = covey.with({ signal: stop.signal }).tries("volumes", "drill", "notes");
+  await waitFor("the drill", looks, async () => (await view()).drill?.doing);
+  stop.abort();
+  await interrupted;
+  for (const { pid, command } of processesOf(place.folder))
+    if (command.includes("covey.js agent ")) process.kill(pid, "SIGKILL");
+  await waitFor("the agent", looks, view);
+  expect(await covey("volumes", "drill", "notes")).toContain("passed");
+  await waitToPass("the copy to go", looks, () => {
+    expect(readdirSync(`${place.dataDir}.volumes`)).toHaveLength(1);
+  });
+  expect(await causes()).toEqual([]);
 });
 
 it("restores a time after the last backup, and refuses one without a zone", async () => {
