@@ -1,4 +1,4 @@
-/** What the nodes remember of the last week: ended instances, and the use of processors and memory. */
+/** What the nodes remember of the last week: ended instances, processors, memory and requests. */
 
 export interface EndedInstance {
   readonly task: string;
@@ -39,6 +39,22 @@ export interface UsagePoint extends UsageFigures {
   readonly atMs: number;
 }
 
+/** The HTTP requests that load balancers have passed to a service in some period. */
+export interface RequestFigures {
+  readonly requests: number;
+  /** The requests whose status was 500 or above, from the service or from the load balancer. */
+  readonly errors: number;
+  /** Half of the responses began within this time. It is estimated from a histogram. */
+  readonly p50Ms: number;
+  /** As `p50Ms`, for 95 % of the responses. */
+  readonly p95Ms: number;
+}
+
+export interface RequestPoint extends RequestFigures {
+  /** The beginning of the step. */
+  readonly atMs: number;
+}
+
 export type UsageRange = "day" | "week";
 
 /** `GET /v1/nodes/NAME/usage` and `GET /v1/services/NAME/usage` */
@@ -48,6 +64,8 @@ export interface UsageView {
   readonly stepMs: number;
   /** The oldest first. A step in which nothing was measured has no point. */
   readonly points: readonly UsagePoint[];
+  /** A service's requests, the oldest first. A step without requests has no point. */
+  readonly requests?: readonly RequestPoint[] | undefined;
   /** Living nodes that did not answer. What only they keep is missing. */
   readonly silent: readonly string[];
 }
