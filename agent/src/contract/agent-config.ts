@@ -8,7 +8,7 @@ import { itemSetsSchema } from "./item-sets";
 import { defaultPorts, isReachableName, limits } from "./limits";
 import { nameSchema } from "./service";
 
-const { gpu } = containerPatterns;
+const { gpu, logDriver, logOption } = containerPatterns;
 const ipv4 = z.ipv4();
 const host = z
   .string()
@@ -77,6 +77,20 @@ const garbageSchema = z
     path: ["diskLowPercent"],
     message: "must not be above diskHighPercent",
   });
+
+const logsSchema = z.strictObject({
+  /** Disk space for the kept logs of all the node's tasks. undefined: the default budget. */
+  budgetMiB: z.number().int().min(1).optional(),
+  /** Docker's log driver for each task that names none. undefined: Docker writes a file. */
+  driver: z
+    .strictObject({
+      name: z.string().regex(logDriver.regex, `must be ${logDriver.rule}`),
+      options: z
+        .record(z.string().regex(logOption.regex, `must be ${logOption.rule}`), z.string())
+        .default({}),
+    })
+    .optional(),
+});
 
 /**
  * The agent's configuration file: JSON, readable only by its owner because it holds secrets.
@@ -190,6 +204,7 @@ export const agentConfigSchema = z
      * their logs.
      */
     garbage: garbageSchema.default(garbageDefaults),
+    logs: logsSchema.optional(),
     consul: consulSchema,
     /** Closes the ports of Covey and of its tasks to strangers. undefined: they are open. */
     firewall: firewallSchema.optional(),
