@@ -15,6 +15,7 @@ export { auditQuerySchema, auditReportsSchema } from "./audit";
 export { roleSchema } from "./frameworks";
 export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, oneOffSchema, runRequestSchema } from "./job";
+export { logSearchSchema } from "./log-search";
 export { shutdownSchema } from "./maintenance";
 export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";

@@ -13,6 +13,7 @@ import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./framew
 import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, OneOffView, RunView } from "./job";
+import type { LogPage } from "./log-search";
 import type { Objection, ShutdownView } from "./maintenance";
 import type { DomainView } from "./domain";
 import type { ClusterNetworkView } from "./network";
@@ -146,6 +147,8 @@ export const api = {
     of: "task",
     query: "taskLinesSchema",
   }).answers(),
+  /** One page of a search in the last week's output of services and jobs, merged by time. */
+  searchLogs: get("/v1/logs", { ...agent, query: "logSearchSchema" }).answers<LogPage>(),
   /** Takes two seconds, because the engine measures twice. */
   readStats: get("/v1/tasks/:id/stats", {
     of: "task",

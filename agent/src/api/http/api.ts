@@ -15,6 +15,7 @@ import type { BuiltInFramework } from "../../ports/framework";
 import type { History } from "../../ports/history";
 import type { Forwarding } from "../../ports/forwarding";
 import type { Log } from "../../ports/log";
+import type { LogSearch } from "../../ports/log-search";
 import type { Metrics } from "../../ports/metrics";
 import type { KnownPrincipals } from "../access/access";
 import type { OutputArchive } from "../../ports/output-copies";
@@ -42,6 +43,7 @@ import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
 import { historyRoutes, noHistory } from "./history-routes";
+import { logSearchRoute, noLogSearch } from "./log-search-route";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
 import { renewalRoute } from "./renewal-route";
@@ -77,6 +79,8 @@ export interface ApiOptions extends StatusParts {
   readonly archive?: OutputArchive | undefined;
   /** Ended instances and past usage. undefined: nothing is kept. */
   readonly history?: History | undefined;
+  /** The last week's output on all nodes. undefined: nothing is kept. */
+  readonly logSearch?: LogSearch | undefined;
   /** undefined: no metrics are kept. */
   readonly metrics?: Metrics;
   /** Further routes, such as those of Mesos. undefined: there are none. */
@@ -131,7 +135,12 @@ export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
   const sockets = watchClients(app, options);
   const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
-  const { principals = nobody, secrets, extension = noExtension } = options;
+  const {
+    principals = nobody,
+    secrets,
+    extension = noExtension,
+    logSearch = noLogSearch,
+  } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [
     ...agentRoutes,
@@ -151,14 +160,27 @@ export function createApi(options: ApiOptions): Api {
     ...auditRoutes,
   ];
   const ofMaster = [...own.map(refusingQuery), ...extension.masterRoutes];
-  const ofTasks = [...taskRoutes, ...historyRoutes, ...outputRoutes(options.frameworks)];
+  const ofTasks = [
+    ...taskRoutes,
+    ...historyRoutes,
+    logSearchRoute,
+    ...outputRoutes(options.frameworks),
+  ];
   const ofConsole = options.console ? consoleRoutes : [];
   const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
   addGates(app, { guard, log, open: openPaths, routes });
   addPollRoutes(app, guarded);
   for (const route of ofAgent) addAgentRoute(app, route, guarded);
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
-  const world: TaskWorld = { control, output, archive, history, guard, streams: new Set() };
+  const world: TaskWorld = {
+    control,
+    output,
+    archive,
+    history,
+    logSearch,
+    guard,
+    streams: new Set(),
+  };
   for (const route of ofMaster) addMasterRoute(app, route, { ...guarded, handlerMs });
   for (const route of ofTasks) addTaskRoute(app, route, world);
   const doors = addDoors(app, guarded, world);

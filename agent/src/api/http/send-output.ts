@@ -11,6 +11,7 @@ import { servicesRole } from "../../model/sharing/role";
 import { isTerminal } from "../../model/task/task";
 import type { Control } from "../../ports/control";
 import type { History } from "../../ports/history";
+import type { LogSearch } from "../../ports/log-search";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-output";
 import type { Guard } from "./guard";
@@ -23,6 +24,7 @@ export interface TaskWorld {
   readonly output: TaskOutput;
   readonly archive: OutputArchive;
   readonly history: History;
+  readonly logSearch: LogSearch;
   readonly guard: Guard;
   /** The logs that are being read from this agent. */
   readonly streams: Set<object>;

@@ -2,6 +2,7 @@
 import type * as z from "zod";
 import type { UploadQuery } from "../backup";
 import type { PieceQuery } from "../image";
+import type { LogSearchQuery } from "../log-search";
 import type { OffersQuery } from "../offers";
 import type { RequestSchemas, Route } from "../route";
 import { api } from "../routes";
@@ -30,6 +31,7 @@ export interface CallOptions {
 /** The schemas of these queries take only text, but callers give numbers and flags. */
 interface Queries {
   readonly logsSchema: LogsQuery;
+  readonly logSearchSchema: LogSearchQuery;
   readonly runOutputSchema: RunOutputQuery;
   readonly offersSchema: OffersQuery;
   readonly pieceSchema: PieceQuery;
