@@ -73,6 +73,7 @@ const layers = {
     "node/links": { may: ["model", "ports"] },
     "node/self-test": { may: ["model", "contract", "ports"] },
     "node/job-logs": { may: ["model", "ports"] },
+    "node/logs": { may: ["model", "ports", "node/job-logs"] },
     "node/history": { may: ["model", "ports", "node/job-logs"] },
     "frameworks/built-in.ts": {
       may: [

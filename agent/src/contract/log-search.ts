@@ -16,7 +16,7 @@ const names = z
 /** `GET /v1/logs?...` */
 export const logSearchSchema = logsSchema.pick({ since: true, stream: true }).extend({
   names: names.optional(),
-  except: names.optional(),
+  except: z.string().max(12_000).optional(),
   task: z.string().min(1).max(200).optional(),
   grep: z
     .string()
@@ -38,7 +38,7 @@ export const logSearchSchema = logsSchema.pick({ since: true, stream: true }).ex
 export interface LogSearchQuery {
   /** Services and jobs, with commas between them. `staging-*` is a prefix. Default: all. */
   readonly names?: string | undefined;
-  /** Leaves these out of `names`. */
+  /** Services, jobs and tasks to leave out, with commas between them. */
   readonly except?: string | undefined;
   /** A task's id, or `JOB.RUN` for all attempts of a run. */
   readonly task?: string | undefined;

@@ -9,6 +9,11 @@ export interface OutputLine {
   readonly isEnd: boolean;
 }
 
+/** The text of the line that follows a log whose beginning the engine may have dropped. */
+export const fullLogNotice: Uint8Array = Buffer.from(
+  "(earlier output may be missing: the container's log is full)",
+);
+
 export interface OutputQuery {
   /** Continues with new output until the task ends. */
   readonly follow: boolean;

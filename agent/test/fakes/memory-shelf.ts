@@ -43,6 +43,14 @@ export class MemoryShelf implements Shelf {
     return Promise.resolve();
   }
 
+  rename(path: string, to: string): Promise<void> {
+    const file = this.files.get(path);
+    if (!file) return Promise.reject(new Error(`there is no ${path}`));
+    this.files.delete(path);
+    this.files.set(to, file);
+    return Promise.resolve();
+  }
+
   remove(path: string): Promise<void> {
     for (const file of this.files.keys())
       if (file === path || file.startsWith(`${path}/`)) this.files.delete(file);

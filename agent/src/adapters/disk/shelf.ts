@@ -1,16 +1,23 @@
 import { createReadStream } from "node:fs";
-import { appendFile, mkdir, readdir, rm, stat, statfs, truncate } from "node:fs/promises";
+import { appendFile, mkdir, readdir, rename, rm, stat, statfs, truncate } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Shelf, ShelfEntry } from "../../ports/shelf";
+
+/** Thousands at once would take much memory, and keep other work from the disk. */
+const listedAtOnce = 64;
 
 /** A folder that only its owner can read (0700, files 0600). It is made with its first file. */
 export function openShelf(root: string): Shelf {
   const at = (path: string): string => join(root, path);
   return {
     list: async (folder) => {
-      const names = await readdir(at(folder)).catch(unlessMissing);
-      const entries = (names ?? []).map((name) => entryAt(at(folder), name));
-      return (await Promise.all(entries)).filter((one) => one !== undefined);
+      const names = (await readdir(at(folder)).catch(unlessMissing)) ?? [];
+      const entries: (ShelfEntry | undefined)[] = [];
+      while (names.length > 0) {
+        const some = names.splice(0, listedAtOnce).map((name) => entryAt(at(folder), name));
+        entries.push(...(await Promise.all(some)));
+      }
+      return entries.filter((one) => one !== undefined);
     },
     append: async (path, data) => {
       await mkdir(dirname(at(path)), { recursive: true, mode: 0o700 });
@@ -18,6 +25,7 @@ export function openShelf(root: string): Shelf {
     },
     read: (path, from = 0) => bytesOf(at(path), from),
     truncate: (path, bytes) => truncate(at(path), bytes),
+    rename: (path, to) => rename(at(path), at(to)),
     remove: (path) => rm(at(path), { recursive: true, force: true }),
     freeBytes: async () => {
       const { bavail, bsize } = await statfs(root);

@@ -61,6 +61,8 @@ export interface DockerOptions extends NodePlace {
   readonly exits?: FollowExits | undefined;
   /** Reads the images that the cluster keeps. undefined: there are none. */
   readonly openBlob?: OpenClusterBlob | undefined;
+  /** A container's removal waits for this, because its log goes with it. */
+  readonly beforeRemoval?: ((id: string) => Promise<void>) | undefined;
   /** Deadline of one call; default 30 s. */
   readonly deadlineMs?: number | undefined;
   /** How often waiting tasks are told the progress of a pull; default 5 s. */
@@ -231,6 +233,7 @@ class DockerContainers implements Containers {
   }
 
   async remove(id: string): Promise<void> {
+    await this.options.beforeRemoval?.(id);
     await this.engine.call(`removing container ${short(id)}`, (abortSignal) =>
       this.docker.getContainer(id).remove({ force: true, v: true, abortSignal }).catch(fine(404)),
     );

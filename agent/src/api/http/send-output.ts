@@ -8,6 +8,7 @@ import type * as z from "zod";
 import type { logsSchema } from "../../contract/index";
 import { jobsRole } from "../../model/job";
 import { servicesRole } from "../../model/sharing/role";
+import { instanceNameOf } from "../../model/task/output-copies";
 import { isTerminal } from "../../model/task/task";
 import type { Control } from "../../ports/control";
 import type { History } from "../../ports/history";
@@ -17,6 +18,7 @@ import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-outpu
 import type { Guard } from "./guard";
 import { clip, ProblemError, refuse } from "./problems";
 import { asked, otherPlace } from "./task-place";
+import { weekLines, weekOf, withEarlier } from "./week-output";
 
 /** The parts of the agent that routes to tasks need. */
 export interface TaskWorld {
@@ -35,6 +37,8 @@ export interface AskedOutput {
   readonly query: z.output<typeof logsSchema>;
 }
 
+export type Lines = AsyncIterable<readonly OutputLine[]> | Iterable<readonly OutputLine[]>;
+
 interface Exchange {
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
@@ -49,17 +53,17 @@ export async function sendOutput(
   exchange: Exchange,
   { id, query }: AskedOutput,
 ): Promise<unknown> {
-  const { control, output } = world;
+  const { control } = world;
   if (query.copy !== control().agent.status().node) {
     const isHere = await mayBeRead(world, exchange.request, id);
-    const open = (signal: AbortSignal) => asked(() => openLog(output, { id, query }, signal));
+    const open = (signal: AbortSignal) => asked(() => openLog(world, { id, query }, signal));
     if (isHere && (await stream(world, exchange, open))) return exchange.reply;
     const next = await nextPlace(world, { id, query }).catch((error: unknown) =>
       keptLines(world, exchange.request, { id, query: outputQuery(query) }, error),
     );
     if (typeof next === "string") return exchange.reply.redirect(next, 307);
     if (next) {
-      const text = textOf([next], query.timestamps === "true");
+      const text = textOf(next, query.timestamps === "true");
       await stream(world, exchange, () => Promise.resolve(text));
       return exchange.reply;
     }
@@ -100,35 +104,47 @@ function isOutOfReach(refusal: unknown): boolean {
 }
 
 /**
- * The copy of an instance's last lines, for a task whose container is out of reach. Throws `refusal`
- * if that has another reason, or if there is no copy.
+ * For a task whose container is out of reach: the week that its node keeps, or the copy of its last
+ * lines. Throws `refusal` if that has another reason, or if nothing is kept.
  */
 export async function keptLines(
-  { history, guard }: TaskWorld,
+  { history, logSearch, guard }: TaskWorld,
   request: FastifyRequest,
   { id, query }: { readonly id: string; readonly query: OutputQuery },
   refusal: unknown,
-): Promise<readonly OutputLine[]> {
-  const lines = isOutOfReach(refusal) ? await history.lines(id, query) : undefined;
+): Promise<Lines> {
+  if (!isOutOfReach(refusal)) throw refusal;
+  const [copy, week] = await Promise.all([history.lines(id, query), weekOf(logSearch, id)]);
+  // The budget may have left less of the week than the copy has.
+  const isWeekLonger = week && week.first <= (copy?.[0]?.time ?? week.first);
+  const lines = isWeekLonger
+    ? weekLines(logSearch, { task: id, node: week.node }, query)
+    : copy && [copy];
   if (!lines) throw refusal;
-  guard.accessOf(request.raw).demand("read", servicesRole, `look into task '${id}'`);
+  const role = copy || instanceNameOf(id) ? servicesRole : jobsRole;
+  guard.accessOf(request.raw).demand("read", role, `look into task '${id}'`);
   return lines;
 }
 
 async function openLog(
-  output: TaskOutput,
+  { output, logSearch, control }: TaskWorld,
   { id, query }: AskedOutput,
   signal: AbortSignal,
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
-  if (query.timestamps !== "true") return output.logs(id, outputQuery(query), signal);
-  const lines = await output.lines(id, outputQuery(query), signal);
-  return lines && textOf(lines, true);
+  const wanted = outputQuery(query);
+  const hasTimes = query.timestamps === "true";
+  const isPeriod = query.since !== undefined && query.tail === undefined;
+  if (!hasTimes && !isPeriod) return output.logs(id, wanted, signal);
+  const lines = await output.lines(id, wanted, signal);
+  if (!lines || !isPeriod) return lines && textOf(lines, hasTimes);
+  // The reader has the right to this container's role only.
+  const roles = [(await output.roleOf(id)) ?? ""];
+  const where = { task: id, roles, node: control().agent.status().node };
+  const earlier = (until: string) => weekLines(logSearch, { ...where, until }, wanted);
+  return textOf(withEarlier(lines, earlier), hasTimes);
 }
 
-async function* textOf(
-  log: AsyncIterable<readonly OutputLine[]> | Iterable<readonly OutputLine[]>,
-  hasTimes: boolean,
-): AsyncGenerator<Uint8Array> {
+async function* textOf(log: Lines, hasTimes: boolean): AsyncGenerator<Uint8Array> {
   let isBegun = false;
   for await (const lines of log) {
     const parts: Uint8Array[] = [];

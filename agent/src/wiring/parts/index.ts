@@ -11,6 +11,7 @@ import { type EncryptionPart, encryptionPart } from "./encryption";
 import { historyPart } from "./history";
 import { imagesPart } from "./images";
 import { type LinksPart, linksPart } from "./links";
+import { type LogsPart, logsPart } from "./logs";
 import { metricsPart } from "./metrics";
 import { namesPart } from "./names";
 import { networkPart } from "./network";
@@ -38,10 +39,12 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const consul = consulPart(context);
   const { network, encryption, links } = networkingOf(context);
   const images = imagesPart(context);
+  const logs: LogsPart = logsPart(context, () => containers);
   const containers = connectDocker({
     ...context.docker,
     exits: followExits,
     openBlob: images.open,
+    beforeRemoval: logs.beforeRemoval,
   });
   const volumes = volumesPart(context, containers, images.open);
   const backups = new NodeBackups(context, images);
@@ -58,6 +61,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       images,
       volumes,
       historyPart(context, containers),
+      logs,
       backups,
       // A task's rules are set only after the self-test has released its port.
       selfTest,

@@ -3,9 +3,11 @@
  * a rotation and may end or stall there, whereas a plain read sees all files at once. So a followed
  * stream only tells when there is news, and plain reads fetch the lines after the last one shown.
  */
-import type { OutputLine } from "../../../ports/task-output";
+import type { LinePlace, LogNews, PlacedLine } from "../../../ports/log-search";
+import { fullLogNotice, type OutputLine } from "../../../ports/task-output";
 
 type Lines = readonly OutputLine[];
+type Placed = readonly PlacedLine[];
 
 export interface LogPart {
   /** The number of last lines. undefined: all. */
@@ -33,12 +35,13 @@ export interface EngineLog {
 export class EngineReadError extends Error {}
 
 /** The engine reads a tail from the end of the log, so a short one is cheap. */
-const tails = [128, 8192, undefined] as const;
+const tails = [128, 1024, 8192, 65_536, undefined] as const;
 /** The engine stores each line as JSON, with its stream and time. */
 const overheadBytes = 72;
 
-const gapText = "(output is missing here: the container wrote more than its log keeps)";
-const fullText = "(earlier output may be missing: the container's log is full)";
+const gapText = Buffer.from(
+  "(output is missing here: the container wrote more than its log keeps)",
+);
 
 /** `stream` chooses the container's lines. A line that tells of a gap comes in each stream. */
 export async function* readLog(
@@ -67,6 +70,28 @@ export async function* readLog(
     }
   }
   yield* chosen();
+}
+
+/** The lines after `last`, or all lines of a container that was made at `created`. */
+export async function* readNews(
+  log: EngineLog,
+  { last, created }: { readonly last: LinePlace | undefined; readonly created: string },
+  signal: AbortSignal,
+): AsyncGenerator<LogNews> {
+  const reader = new LogReader(log, {}, "stderr", signal);
+  reader.last = last;
+  let first: string | undefined;
+  let hasDropped = false;
+  for await (const lines of reader.news()) {
+    const isNotice = lines[0]?.number === 0;
+    if (isNotice) hasDropped = true;
+    else first ??= lines[0]?.time;
+    if (hasDropped && first !== undefined) {
+      hasDropped = false;
+      yield { dropped: { first: (last ?? { time: created }).time, last: first } };
+    }
+    if (!isNotice) yield { lines };
+  }
 }
 
 /** Drains a followed log, and remembers only that something has arrived. */
@@ -117,23 +142,19 @@ class Bell {
   }
 }
 
-/** Names a line. The parts of a long line have one time, so `number` counts them. */
-interface Place extends Pick<OutputLine, "time" | "stream"> {
-  readonly number: number;
-}
-
 /** Gives the lines of one read their places. */
-function placer(): (line: OutputLine) => Place {
-  const last: Partial<Record<OutputLine["stream"], Place>> = {};
-  return ({ time, stream }) => {
+function placer(): (line: OutputLine) => PlacedLine {
+  const last: Partial<Record<OutputLine["stream"], PlacedLine>> = {};
+  return ({ time, stream, text, isEnd }) => {
     const before = last[stream];
-    return (last[stream] = { time, stream, number: before?.time === time ? before.number + 1 : 1 });
+    const number = before?.time === time ? before.number + 1 : 1;
+    return (last[stream] = { time, stream, text, isEnd, number });
   };
 }
 
 class LogReader {
   /** The last line that was read. undefined: there has been none. */
-  private last: Place | undefined;
+  last: LinePlace | undefined;
   private hasWarned = false;
 
   constructor(
@@ -144,7 +165,7 @@ class LogReader {
   ) {}
 
   /** The lines that earlier calls have not returned. */
-  async *news(): AsyncGenerator<Lines> {
+  async *news(): AsyncGenerator<Placed> {
     const { last, first } = this;
     if (last) {
       for (const tail of tails) if (yield* this.after(last, tail)) return;
@@ -160,7 +181,7 @@ class LogReader {
   }
 
   /** Returns false if this tail lacks `last`. A whole log is searched, as its times may be out of order. */
-  private async *after(last: Place, tail: number | undefined): AsyncGenerator<Lines, boolean> {
+  private async *after(last: LinePlace, tail: number | undefined): AsyncGenerator<Placed, boolean> {
     const placeOf = placer();
     let oldest: string | undefined;
     let isFound = false;
@@ -169,11 +190,11 @@ class LogReader {
       oldest ??= lines[0]?.time;
       if (tail !== undefined && !reaches(oldest, last)) return false;
       bytes += sizeOf(lines);
-      const fresh: OutputLine[] = [];
+      const fresh: PlacedLine[] = [];
       for (const line of lines) {
         const place = placeOf(line);
         if (isFound) {
-          fresh.push(line);
+          fresh.push(place);
           this.last = place;
         } else isFound = isSame(place, last);
       }
@@ -184,33 +205,34 @@ class LogReader {
     return isFound;
   }
 
-  private async *read(part: LogPart, isShown = (): boolean => true): AsyncGenerator<Lines> {
+  private async *read(part: LogPart, isShown = (): boolean => true): AsyncGenerator<Placed> {
     const placeOf = placer();
     let bytes = 0;
     let count = 0;
     for await (const lines of await this.log.open({ ...part, follow: false }, this.signal)) {
-      for (const line of lines) this.last = placeOf(line);
+      const placed = lines.map(placeOf);
+      this.last = placed.at(-1) ?? this.last;
       bytes += sizeOf(lines);
       count += lines.length;
-      if (isShown()) yield lines;
+      if (isShown()) yield placed;
     }
     if (count < (part.tail ?? Infinity)) yield this.warning(bytes);
   }
 
   /** The engine does not say whether it has dropped a file. A doubt must not spoil stdout. */
-  private warning(bytes: number): Lines {
+  private warning(bytes: number): Placed {
     if (this.hasWarned || !this.last || bytes < this.log.fullBytes) return [];
     this.hasWarned = true;
-    return [notice(this.last.time, "stderr", fullText)];
+    return [notice(this.last.time, "stderr", fullLogNotice)];
   }
 }
 
 /** A tail that begins at the time of `last` may begin amid its parts. */
-function reaches(oldest: string | undefined, last: Place): boolean {
+function reaches(oldest: string | undefined, last: LinePlace): boolean {
   return oldest === undefined || oldest < last.time;
 }
 
-function isSame(a: Place, b: Place): boolean {
+function isSame(a: LinePlace, b: LinePlace): boolean {
   return a.time === b.time && a.stream === b.stream && a.number === b.number;
 }
 
@@ -218,6 +240,7 @@ function sizeOf(lines: Lines): number {
   return lines.reduce((sum, { text }) => sum + text.length + overheadBytes, 0);
 }
 
-function notice(time: string, stream: OutputLine["stream"], text: string): OutputLine {
-  return { time, stream, text: Buffer.from(text), isEnd: true };
+/** Its number is 0, because it has no place in the log. */
+function notice(time: string, stream: OutputLine["stream"], text: Uint8Array): PlacedLine {
+  return { time, stream, text, isEnd: true, number: 0 };
 }

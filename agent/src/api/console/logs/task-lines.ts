@@ -3,7 +3,13 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import type { LogEvents, LogLine } from "../../../contract/console";
 import type { OutputLine } from "../../../ports/task-output";
 import { parseQuery, partOf } from "../../http/input";
-import { keptLines, mayBeRead, outputPlace, type TaskWorld } from "../../http/send-output";
+import {
+  keptLines,
+  type Lines,
+  mayBeRead,
+  outputPlace,
+  type TaskWorld,
+} from "../../http/send-output";
 import { asked, taskId } from "../../http/task-place";
 import type { StreamLimit } from "../event-stream";
 import { taskLinesSchema } from "../../../contract/requests";
@@ -21,13 +27,13 @@ export async function sendTaskLines(
   reply.raw.once("close", () => over.abort());
   const query = { follow: true, stream: "both", tail, sinceMs } as const;
   const isHere = await mayBeRead(world, request, id);
-  let log: AsyncIterable<readonly OutputLine[]> | (readonly OutputLine[])[] | undefined = isHere
+  let log: Lines | undefined = isHere
     ? await asked(() => world.output.lines(id, query, over.signal))
     : undefined;
   try {
     if (!log) return await reply.redirect(await outputPlace(world, request.url, { id, at }), 307);
   } catch (error) {
-    log = [await keptLines(world, request, { id, query }, error)];
+    log = await keptLines(world, request, { id, query }, error);
   }
 
   const { node } = world.control().agent.status();

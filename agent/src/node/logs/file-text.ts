@@ -1,0 +1,82 @@
+import type { KeptLine, LogQuestion } from "../../ports/log-search";
+import { headBytes } from "./task-writer";
+
+export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "stream"> {
+  /** Times in the form of the lines'. */
+  readonly since: string;
+  readonly until: string;
+}
+
+const timeLength = headBytes - " stdout F ".length;
+
+/**
+ * The text of one file, in which an offset names the line that begins there. The text is searched as
+ * a whole and without a regular expression, so the time depends only on its length.
+ */
+export class FileText {
+  /** The oldest first. */
+  readonly matches = new Set<number>();
+  private readonly text: string;
+  private readonly encoding: "latin1" | "utf8";
+
+  constructor(data: Buffer, filter: LineFilter) {
+    const { grep = "", ignoreCase = false } = filter;
+    // Decoding takes longer than searching, and only the case of letters beyond ASCII needs it.
+    this.encoding = ignoreCase && Buffer.byteLength(grep) > grep.length ? "utf8" : "latin1";
+    this.text = data.toString(this.encoding, 0, data.lastIndexOf("\n") + 1);
+    const wanted = Buffer.from(grep).toString(this.encoding);
+    if (ignoreCase) this.find(folded(this.text), folded(wanted), filter);
+    else this.find(this.text, wanted, filter);
+  }
+
+  timeAt(offset: number): string {
+    return this.text.slice(offset, offset + timeLength);
+  }
+
+  lineAt(offset: number): KeptLine {
+    // A slice would keep the whole text in memory.
+    const own = this.text.slice(offset, this.text.indexOf("\n", offset));
+    const line = Buffer.from(own, this.encoding).toString();
+    return {
+      time: line.slice(0, timeLength),
+      stream: this.streamAt(offset),
+      text: line.slice(headBytes),
+      ...(line[headBytes - 2] === "P" && { isPart: true }),
+    };
+  }
+
+  /** The lines after or before this one, the nearest first. Without one, all lines in that order. */
+  *walk(step: 1 | -1, from?: number): Generator<number> {
+    const { text } = this;
+    const next = (at: number): number => text.indexOf("\n", at) + 1;
+    if (step === 1)
+      for (let at = from === undefined ? 0 : next(from); at < text.length; at = next(at)) yield at;
+    else
+      for (let at = from ?? text.length; at > 1;) yield (at = text.lastIndexOf("\n", at - 2) + 1);
+  }
+
+  private streamAt(offset: number): KeptLine["stream"] {
+    return this.text.startsWith("stdout", offset + timeLength + 1) ? "stdout" : "stderr";
+  }
+
+  private find(text: string, wanted: string, { since, until, stream = "both" }: LineFilter): void {
+    for (let from = headBytes; from < text.length;) {
+      const at = text.indexOf(wanted, from);
+      if (at === -1) return;
+      const offset = text.lastIndexOf("\n", at - 1) + 1;
+      from = offset + headBytes;
+      // The time and the stream are no part of what the task wrote.
+      if (at < from) continue;
+      from = text.indexOf("\n", at) + 1 + headBytes;
+      const time = this.timeAt(offset);
+      if (time >= until) return;
+      if (time >= since && (stream === "both" || stream === this.streamAt(offset)))
+        this.matches.add(offset);
+    }
+  }
+}
+
+/** Keeps all offsets: only the dotted I grows in lower case. A sigma has another form at a word's end. */
+function folded(text: string): string {
+  return text.replaceAll("\u0130", "i").toLowerCase().replaceAll("\u03c2", "\u03c3");
+}
