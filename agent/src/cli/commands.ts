@@ -191,7 +191,7 @@ function addTasks(
   const logs = addLogsOptions(
     add(
       "logs [name]",
-      "show the output of a task, a service, a job's newest run, JOB/RUN, or a scope",
+      "show or search the output of a task, a service, a job, JOB/RUN, or a scope",
     ),
   );
   inquire(logs, ([name]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));

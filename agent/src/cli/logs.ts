@@ -6,17 +6,22 @@ import {
   type LogsQuery,
   type RunView,
 } from "../contract/index";
+import { servicePattern } from "../model/task/task-names";
 import { endedSince } from "./ended-instances";
 import { runLogs } from "./jobs/run-logs";
+import { LogPages, searchLogs, type SearchOptions, subjectOf } from "./log-search";
 import { SeveralTasks, withTask } from "./one-task";
 import type { Question } from "./question";
 import { addScopeOption, inScope, requireScope, type ScopeOptions, wholeName } from "./scopes";
 import { type Instance, instancesOf, ServiceLogs, withKept } from "./service-logs";
 import { UsageError } from "./usage-error";
+import { type Asked, type Week, weekOf } from "./week-logs";
 
-interface LogsOptions extends ScopeOptions {
-  readonly follow?: boolean;
-  readonly tail?: number;
+interface LogsOptions extends ScopeOptions, SearchOptions {
+  readonly grep?: string;
+  readonly ignoreCase?: boolean;
+  readonly context?: number;
+  readonly until?: string;
   readonly since?: string;
   readonly stdout?: boolean;
   readonly stderr?: boolean;
@@ -31,6 +36,10 @@ export function addLogsOptions(command: Command): Command {
       "only output since then: 10s, 5m, 2h or 1d ago, or 2026-03-01T12:00:00Z",
       pointInTime,
     )
+    .option("--until <time>", "only output before then, in the forms of --since", pointInTime)
+    .option("--grep <text>", "search the last week for lines with this text, which is no pattern")
+    .option("-i, --ignore-case", "with --grep: upper and lower case are the same")
+    .option("-C, --context <lines>", "with --grep: also the task's lines around each match", lines)
     .option("--stdout", "only stdout")
     .option("--stderr", "only stderr");
 }
@@ -49,6 +58,12 @@ export function logsQuestion(
   return {
     ask: async (client, call) => {
       const asked = { query, call, tell };
+      if (isSearch(name, options)) {
+        const { grep, ignoreCase, context, since, until } = options;
+        const filter = { grep, ignoreCase, context, since, until, stream: query.stream };
+        const search = { ...(await subjectOf(client, name, scope)), ...filter };
+        return searchLogs(new LogPages(client, call, tell), search, options, tell);
+      }
       if (name === undefined) return scopeLogs(client, scope, asked);
       const [typed = "", id] = name.split("/");
       const whole = scope === undefined ? typed : await wholeName(client, scope, typed, call);
@@ -59,10 +74,21 @@ export function logsQuestion(
   };
 }
 
-interface Asked {
-  readonly query: LogsQuery;
-  readonly call: CallOptions;
-  readonly tell: (sentence: string) => void;
+/** Throws UsageError if the options contradict each other. */
+function isSearch(name: string | undefined, options: LogsOptions): boolean {
+  const { grep, ignoreCase, context, since, until, scope } = options;
+  if (grep === undefined && (ignoreCase ?? context) !== undefined)
+    throw new UsageError("--ignore-case and --context belong to a search: add --grep TEXT");
+  if (until !== undefined) checkEnd(until, options);
+  return (grep ?? until) !== undefined || ((name ?? scope) === undefined && since !== undefined);
+}
+
+function checkEnd(until: string, { since = "", follow }: LogsOptions): void {
+  if (follow === true) throw new UsageError("--follow has no end: leave out --follow or --until");
+  if (since >= until)
+    throw new UsageError(
+      `--since (${since}) must be before --until (${until}), as in --since 3d --until 2d`,
+    );
 }
 
 /** The name may be that of a task, a service, a job or a removed service, in this order. */
@@ -72,9 +98,13 @@ async function logsOf(
   asked: Asked,
 ): Promise<AsyncIterable<Uint8Array>> {
   const { query, call, tell } = asked;
-  const kept = await endedSince(client, name, query.since, call);
+  const subject = () => Promise.resolve({ names: name });
+  const [kept, week] = await Promise.all([
+    endedSince(client, name, query.since, call),
+    servicePattern.regex.test(name) ? weekOf(client, subject, asked) : undefined,
+  ]);
   const tellOthers = (shown: readonly string[]): void => {
-    const { length } = kept.filter(({ task }) => !shown.includes(task));
+    const { length } = kept.filter(({ task }) => !shown.includes(task) && !week?.tasks.has(task));
     if (length > 0)
       tell(`ended instances that are not shown: ${length}; 'covey ended ${name}' lists them`);
   };
@@ -82,10 +112,10 @@ async function logsOf(
     const all = withKept(await instancesOf(client, name, call), kept, query);
     tellOthers(all.map((one) => one.id));
     const look = (soon: CallOptions) => instancesOf(client, name, soon);
-    return new ServiceLogs(client, look, query, tell).of(all);
+    return new ServiceLogs(client, look, query, tell).of(all, week);
   };
-  const asksForPast = query.since !== undefined && kept.length > 0;
-  if (asksForPast && (await client.findService(name, call))) return merged();
+  if (asksForEnded(query, kept.length, week) && (await client.findService(name, call)))
+    return merged();
   try {
     return await withTask(name, client, call, async (task) => {
       const log = await client.logs(task, query, call);
@@ -95,12 +125,16 @@ async function logsOf(
   } catch (error) {
     if (error instanceof SeveralTasks) return merged();
     // A task's id has dots, so it cannot be a job's name.
-    const mayBeJob = isMissing(error) && !name.includes(".");
-    const newest = mayBeJob ? await newestRun(name, client, call) : undefined;
+    if (!isMissing(error) || name.includes(".")) throw error;
+    const newest = await newestRun(name, client, call);
     if (newest) return runLogs(client, newest, asked);
-    if (mayBeJob && kept.length > 0) return merged();
+    if (kept.length > 0 || week) return merged();
     throw error;
   }
+}
+
+function asksForEnded({ since }: LogsQuery, copies: number, week: Week | undefined): boolean {
+  return since !== undefined && (copies > 0 || (week?.tasks.size ?? 0) > 1);
 }
 
 /** With `follow`, services that join the scope later are shown too. */
@@ -111,7 +145,7 @@ async function scopeLogs(
 ): Promise<AsyncIterable<Uint8Array>> {
   if (scope === undefined)
     throw new UsageError(
-      "name a service, a job or a task, as in 'covey logs web', or give --scope",
+      "name a service, a job or a task, as in 'covey logs web', or give --scope; --grep and --since search all of them",
     );
   const ofEach = async (soon: CallOptions, find: (name: string) => Promise<Instance[]>) => {
     const found = inScope(await client.services(soon), scope).map(async ({ spec: { name } }) =>
@@ -123,12 +157,17 @@ async function scopeLogs(
     const kept = await endedSince(client, name, query.since, call);
     return withKept(await instancesOf(client, name, call), kept, query);
   });
-  if (all.length === 0) {
+  const week = await weekOf(client, () => subjectOf(client, undefined, scope), {
+    query,
+    call,
+    tell,
+  });
+  if (all.length === 0 && !week) {
     await requireScope(client, scope, call);
     tell(`no service of scope '${scope}' has an instance; to see a job's output, add its name`);
   }
   const look = (soon: CallOptions) => ofEach(soon, (name) => instancesOf(client, name, soon));
-  return new ServiceLogs(client, look, query, tell).of(all);
+  return new ServiceLogs(client, look, query, tell).of(all, week, scope);
 }
 
 async function namedRun(

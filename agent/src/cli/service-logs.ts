@@ -4,6 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { EndedInstance } from "../contract/history";
 import { type ApiClient, ApiError, type CallOptions, type LogsQuery } from "../contract/index";
 import { errorMessage } from "../model/error-message";
+import { instanceNameOf } from "../model/task/output-copies";
+import type { Week } from "./week-logs";
 
 /** As in the console. Each instance takes one of the 64 streams of its node. */
 const most = { running: 50, ended: 5, endedSince: 30 } as const;
@@ -79,19 +81,39 @@ export class ServiceLogs {
     private readonly tell: (sentence: string) => void,
   ) {}
 
-  /** The past in the order of its times; with `follow`, then new lines as they arrive. */
-  async *of(all: readonly Instance[]): AsyncGenerator<Uint8Array> {
+  /**
+   * The past in the order of its times; with `follow`, then new lines as they arrive. `week` adds the
+   * instances that have ended. With `scope`, its lines name their service.
+   */
+  async *of(all: readonly Instance[], week?: Week, scope?: string): AsyncGenerator<Uint8Array> {
     const running = all.filter(({ isRunning }) => isRunning);
     if (running.length > most.running)
       this.tell(
         `only ${most.running} of ${running.length} instances are shown: name a task to see another`,
       );
     const instances = [...running.slice(0, most.running), ...all.filter((one) => !one.isRunning)];
-    const past = instances.map((one) => this.linesOf(one, { ...this.query, follow: false }));
+    const opened = instances.filter(({ id, isRunning }) => isRunning || !week?.tasks.has(id));
+    const past = opened.map((one) => this.linesOf(one, { ...this.query, follow: false }));
+    if (week) past.push(this.weekLines(week, opened, scope));
     for await (const text of merged(past)) yield Buffer.from(text);
     if (this.query.follow === true) yield* this.follow(instances);
     const unread = running.find(({ id }) => this.failures.has(id));
     if (unread && this.query.follow !== true) throw this.failures.get(unread.id);
+  }
+
+  private async *weekLines(
+    week: Week,
+    opened: readonly Instance[],
+    scope: string | undefined,
+  ): AsyncGenerator<Line[]> {
+    for await (const { lines } of week.without(opened.map(({ id }) => id)))
+      yield lines.flatMap(({ task: id, node, time, text }) => {
+        const name = instanceNameOf(id)?.service;
+        if (name === undefined) return [];
+        this.shownUntil.set(id, time);
+        const named = scope !== undefined && { service: name.replace(`${scope}-`, "") };
+        return [{ time, shown: `${markOf({ id, node, ...named })}${text}\n` }];
+      });
   }
 
   /** Ends when the service is gone and its last logs have ended. */
@@ -164,7 +186,7 @@ export class ServiceLogs {
   }
 }
 
-function markOf({ id, node, service }: Instance): string {
+function markOf({ id, node, service }: Omit<Instance, "isRunning">): string {
   const own = `${id.slice(id.lastIndexOf(".") + 1)} ${node} | `;
   return service === undefined ? own : `${service} ${own}`;
 }

@@ -8,6 +8,7 @@ import { registerCommands } from "../../src/cli/commands";
 import { compatCommands } from "../../src/compat/commands";
 import type { Screen } from "../../src/cli/screen";
 import type { Terminal } from "../../src/cli/terminal";
+import type { LogSearch } from "../../src/ports/log-search";
 import type { SelfTestControl } from "../../src/ports/self-test";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
@@ -55,7 +56,11 @@ export class CommandLine {
   async start({
     hasConsole = true,
     ...more
-  }: { hasConsole?: boolean; selfTest?: SelfTestControl } = {}): Promise<void> {
+  }: {
+    hasConsole?: boolean;
+    selfTest?: SelfTestControl;
+    logSearch?: LogSearch;
+  } = {}): Promise<void> {
     const { address, certificates } = this;
     const fake = new FakeControl();
     fake.knownMaster = { name: "n1", address, api: `https://${address}:7440` };

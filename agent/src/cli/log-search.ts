@@ -1,0 +1,175 @@
+/** `covey logs` as a search in the week of output that the nodes keep. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { type ApiClient, ApiError, type CallOptions } from "../contract/index";
+import { pagesOf } from "../contract/log-pages";
+import type { FoundLine, KeptLine, LogPage, LogSearchQuery } from "../contract/log-search";
+import { UsageError } from "./usage-error";
+
+type Tell = (sentence: string) => void;
+
+export interface SearchOptions {
+  readonly follow?: boolean | undefined;
+  readonly tail?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+const limit = 5000;
+const laterPageMs = 30_000;
+const followEveryMs = 2000;
+/** Each round of `--follow` looks this far back, because the nodes' clocks may differ from this one. */
+const overlapMs = 30_000;
+
+export class NoSearch extends UsageError {}
+
+/** Reads the pages of searches, and tells once of each gap. */
+export class LogPages {
+  /** Whether any task has lines in the period. */
+  hasOutput = false;
+  private readonly told = new Set<string>();
+  private isAnswered = false;
+
+  constructor(
+    private readonly client: Pick<ApiClient, "searchLogs">,
+    private readonly call: CallOptions,
+    private readonly tell: Tell,
+  ) {}
+
+  async *of(query: LogSearchQuery): AsyncGenerator<LogPage> {
+    for await (const page of pagesOf((cursor) => this.ask({ limit, ...query, cursor }))) {
+      this.hasOutput ||= page.tasks.length > 0;
+      for (const { message } of page.gaps) {
+        // The times of a gap move while a flood lasts.
+        const gap = message.replaceAll(/\d{4}-\S+Z/g, "");
+        if (!this.told.has(gap)) this.tell(message);
+        this.told.add(gap);
+      }
+      yield page;
+    }
+  }
+
+  private async ask(query: LogSearchQuery): Promise<LogPage> {
+    const call = this.isAnswered ? { signal: AbortSignal.timeout(laterPageMs) } : this.call;
+    const page = await this.client.searchLogs(query, call).catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.problem.status !== 404) throw error;
+      throw new NoSearch("this agent cannot search logs: upgrade the cluster to 0.5.0 or later");
+    });
+    this.isAnswered = true;
+    return page;
+  }
+}
+
+/** What a name and `--scope` choose. Neither needs a master, and both may have been removed. */
+export async function subjectOf(
+  client: Pick<ApiClient, "services" | "jobs">,
+  name: string | undefined,
+  scope: string | undefined,
+): Promise<Pick<LogSearchQuery, "names" | "except" | "task">> {
+  if (name !== undefined) {
+    const whole = scope === undefined || name.startsWith(`${scope}-`) ? name : `${scope}-${name}`;
+    return /[./]/.test(whole) ? { task: whole.replace("/", ".") } : { names: whole };
+  }
+  if (scope === undefined) return {};
+  // The nodes know only names. The master knows those whose scope is not the one that they begin with.
+  const lists = await Promise.allSettled([client.services(), client.jobs()]);
+  const odd = lists
+    .flatMap((list) => (list.status === "fulfilled" ? list.value.map(({ spec }) => spec) : []))
+    .filter((spec) => (spec.scope === scope) !== spec.name.startsWith(`${scope}-`));
+  const named = (isInside: boolean): string[] =>
+    odd.filter((spec) => (spec.scope === scope) === isInside).map((spec) => spec.name);
+  return { names: [`${scope}-*`, ...named(true)].join(), except: named(false).join() || undefined };
+}
+
+/** The matches as text, the oldest first. */
+export async function* searchLogs(
+  pages: LogPages,
+  query: LogSearchQuery,
+  { follow = false, tail, json = false }: SearchOptions,
+  tell: Tell,
+): AsyncGenerator<Uint8Array> {
+  const text = new MatchText(json);
+  let roundMs = Date.now();
+  let floorMs = query.since === undefined ? 0 : Date.parse(query.since);
+  if (tail === undefined) for await (const { lines } of pages.of(query)) yield text.of(lines);
+  else {
+    const lines = await lastMatches(pages, query, tail);
+    text.floor = lines[0]?.time ?? new Date(roundMs).toISOString();
+    yield text.of(lines);
+  }
+  while (follow) {
+    await sleep(followEveryMs);
+    floorMs = Math.max(floorMs, roundMs - overlapMs);
+    roundMs = Date.now();
+    const since = new Date(floorMs).toISOString();
+    for await (const { lines } of pages.of({ ...query, since })) yield text.of(lines);
+  }
+  if (text.isEmpty) tell(whyNothing(pages, query));
+}
+
+function whyNothing({ hasOutput }: LogPages, { names, task = names }: LogSearchQuery): string {
+  if (hasOutput) return "no line matches";
+  const whose = task === undefined ? "" : ` of '${task}'`;
+  return `the nodes keep no output${whose} from that period that you may read; 'covey services' and 'covey jobs' list the names`;
+}
+
+async function lastMatches(
+  pages: LogPages,
+  query: LogSearchQuery,
+  tail: number,
+): Promise<FoundLine[]> {
+  const found: FoundLine[] = [];
+  const newest = { ...query, order: "newest", limit: Math.min(limit, tail || 1) } as const;
+  for await (const { lines } of pages.of(newest)) if (found.push(...lines) >= tail) break;
+  return found.slice(0, tail).reverse();
+}
+
+/** Shows each line once, also if it is in the context of two matches or is found again. */
+class MatchText {
+  /** Earlier matches are left out. */
+  floor = "";
+  /** By task: the time of the last line that was shown. */
+  private readonly shownUntil = new Map<string, string>();
+  private lastTask: string | undefined;
+
+  constructor(private readonly isJson: boolean) {}
+
+  get isEmpty(): boolean {
+    return this.lastTask === undefined;
+  }
+
+  of(matches: readonly FoundLine[]): Uint8Array {
+    const wanted = matches.filter(({ time }) => time >= this.floor);
+    return Buffer.from(wanted.map((match) => this.textOf(match)).join(""));
+  }
+
+  private textOf(match: FoundLine): string {
+    const { task, before = [], after = [] } = match;
+    const until = this.shownUntil.get(task) ?? "";
+    const all = this.isJson ? [match] : [...before, match, ...after];
+    const fresh = all.filter(({ time }) => time > until);
+    const last = fresh.at(-1);
+    if (!last) return "";
+    const isApart = task !== this.lastTask || fresh[0] === before[0];
+    const rule = match.before && isApart && !this.isEmpty ? "--\n" : "";
+    this.shownUntil.set(task, last.time);
+    this.lastTask = task;
+    return this.isJson ? jsonOf(match) : rule + fresh.map((line) => rowOf(line, match)).join("");
+  }
+}
+
+/** Control characters but the tab, and the characters that reorder text or end a line. */
+const controls = /(?!\t)[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+const colours = /\p{Cc}(?<!\s)\[[\d;]*m/gu;
+
+function rowOf(line: KeptLine, match: FoundLine): string {
+  const text = line.text.replace(/\r$/, "").replaceAll(colours, "").replaceAll(controls, escaped);
+  const sign = line === match ? "|" : "-";
+  return `${line.time.slice(0, -7)}Z ${match.task} ${match.node} ${sign} ${text}\n`;
+}
+
+function jsonOf(match: FoundLine): string {
+  return `${JSON.stringify(match).replaceAll(controls, escaped)}\n`;
+}
+
+function escaped(sign: string): string {
+  return `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
