@@ -19,6 +19,7 @@ import { runEncryptionBench } from "./encryption/encryption";
 import { formatPage, formatRows, joined, toRow, type Figure, type FigureRow } from "./figure";
 import { runFullStoreBench } from "./full-store/full-store";
 import { runJobsBench } from "./jobs";
+import { runLogsBench } from "./logs";
 import { runMasterKillBench } from "./master-kill";
 import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
@@ -231,6 +232,13 @@ const benches: readonly Bench[] = [
     about: "one real agent and Consul: healthy or not, until DNS says so",
     defaultRounds: 20,
     run: runDnsBench,
+  },
+  {
+    name: "logs",
+    about:
+      "three real agents: a search of 1 GiB beside zgrep, a flood of output, an idle node beside 0.4.0",
+    defaultRounds: 3,
+    run: runLogsBench,
   },
   {
     name: "agent-cost",
