@@ -67,6 +67,7 @@ export type {
 export type {
   EndedInstance,
   EndedView,
+  RequestPoint,
   UsagePoint,
   UsageView,
 } from "../../agent/src/contract/history";

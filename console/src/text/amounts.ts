@@ -9,6 +9,24 @@ export function formatNumber(value: number): string {
   return numbers.format(value);
 }
 
+const measures = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+const millions = new Intl.NumberFormat("en", {
+  maximumSignificantDigits: 3,
+  notation: "compact",
+  compactDisplay: "long",
+});
+
+/** For figures of any magnitude: `0.0123`, `45.7`, `50,012`, `1.23 million` */
+export function formatMeasure(value: number): string {
+  if (value >= 1e6) return millions.format(value);
+  return value >= 100 ? formatNumber(Math.round(value)) : measures.format(value);
+}
+
+/** `0.5 ms`, `120 ms`, `30 s` */
+export function formatMs(ms: number): string {
+  return ms < 999.5 ? `${formatMeasure(ms)} ms` : `${formatMeasure(ms / 1000)} s`;
+}
+
 export function formatCpus(cpus: number): string {
   return counted(cpus, "cpu");
 }

@@ -19,6 +19,7 @@ import type {
 import { dayMs } from "../../../src/ports/history";
 import { outputTimeOf } from "../../../src/ports/output-copies";
 import type { ClusterWorld } from "../../simulation/cluster-world";
+import { pastRequests } from "./past-requests";
 
 /**
  * A made-up week for today's tasks, with busy afternoons, a memory leak, and an outage three days
@@ -46,7 +47,10 @@ export function simulatedPast(world: ClusterWorld): History {
   const time = outputTimeOf(crashed.atMs);
   const line = { time, stream: "stderr", text: Buffer.from("out of memory"), isEnd: true } as const;
   return {
-    usage: (subject, range) => cluster.usage(subject, range),
+    usage: async (subject, range) => {
+      const view = await cluster.usage(subject, range);
+      return { ...view, requests: pastRequests(subject.name, view, clock.wallMs()) };
+    },
     ended: (service) =>
       Promise.resolve({ instances: service === "web" ? [crashed] : [], silent: [] }),
     lines: (task) => Promise.resolve(task === crashed.task ? [line] : undefined),

@@ -6,7 +6,6 @@ import { formatCpus, formatSize } from "../../text/amounts";
 import { Absent } from "../../ui/absent";
 import { Page } from "../../ui/page";
 import { ServiceLogs } from "../logs/logs";
-import { UsageCharts } from "../usage/usage";
 import { Change } from "./change";
 import { EndedInstances } from "./ended-instances";
 import { History } from "./history";
@@ -58,12 +57,7 @@ function Tab({ service, tab }: { readonly service: ServiceView; readonly tab: un
     case "change":
       return <Change service={service} />;
     default:
-      return (
-        <>
-          <ServiceStatus service={service} />
-          <UsageCharts of="services" name={service.spec.name} />
-        </>
-      );
+      return <ServiceStatus service={service} />;
   }
 }
 

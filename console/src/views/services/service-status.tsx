@@ -9,6 +9,7 @@ import { links } from "../../route/links";
 import { counted } from "../../text/amounts";
 import { sentence } from "../../text/words";
 import { Callout, Section } from "../../ui/page";
+import { UsageCharts } from "../usage/usage";
 import { Failures } from "../why/failures";
 import { Refusals } from "../why/refusals";
 import { useHistory } from "./history";
@@ -50,6 +51,7 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
           <Failures failures={failures} />
         </>
       )}
+      <UsageCharts of="services" name={name} history={history} />
     </>
   );
 }

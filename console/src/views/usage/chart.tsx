@@ -1,54 +1,44 @@
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
-import type { UsagePoint, UsageView } from "../../contract";
-import { counted, sum } from "../../text/amounts";
+import { counted } from "../../text/amounts";
 import { formatMoment } from "../../text/times";
-import { pathOf, stretchesOf, ticksOf, topOf } from "./plot";
-
-export interface Quantity {
-  readonly title: string;
-  readonly used: keyof UsagePoint;
-  readonly reserved: keyof UsagePoint;
-  readonly base: 2 | 10;
-  readonly format: (amount: number) => string;
-}
+import { type Deploy, deployNear, type Period } from "./deploys";
+import { pathOf, stretchesOf, ticksOf } from "./plot";
+import type { Series } from "./series";
 
 interface ChartProps {
-  readonly view: UsageView;
-  readonly quantity: Quantity;
+  readonly series: Series;
+  readonly period: Period;
+  readonly deploys: readonly Deploy[];
+  /** The step at which the reader points, in this chart or in one beside it. */
+  readonly chosen: number | undefined;
+  readonly choose: (step: number | undefined) => void;
 }
 
 /** An unseen slider lies over the plot, so that keys, fingers and screen readers reach each value. */
-export function Chart({ view, quantity }: ChartProps): VNode {
-  const { title, used, reserved, base, format } = quantity;
-  const { fromMs, toMs, stepMs, points } = view;
-  const byTime = new Map(points.map((point) => [point.atMs, point]));
-  const length = (toMs - fromMs) / stepMs;
-  const steps = Array.from({ length }, (_none, at) => byTime.get(fromMs + at * stepMs));
-  const [chosen, choose] = useState<number | undefined>(undefined);
-  const at = chosen ?? ((points.at(-1)?.atMs ?? fromMs) - fromMs) / stepMs;
-  const point = steps[at];
-  const highest = Math.max(...points.map((one) => one[used]));
-  const top = topOf(Math.max(highest, ...points.map((one) => one[reserved])), base);
-  const moment = formatMoment(fromMs + at * stepMs);
-  const words = point
-    ? { used: `${format(point[used])} used`, reserved: `${format(point[reserved])} reserved` }
-    : { gap: "nothing measured" };
+export function Chart(props: ChartProps): VNode {
+  const { series, period, deploys, chosen, choose } = props;
+  const { title, summary, tone, top, format, solid } = series;
+  const { length } = solid.values;
+  const latest = solid.values.findLastIndex((value) => value !== undefined);
+  const at = chosen ?? (latest < 0 ? length - 1 : latest);
+  const moment = formatMoment(period.fromMs + at * period.stepMs);
+  const readings = readingsAt(at, series);
+  const deploy = deployNear(at, period, deploys);
   return (
-    <figure class="card chart busy">
+    <figure class={`card chart ${tone}`}>
       <figcaption>
         <h3>{title}</h3>
-        <span class="quiet">
-          mean {format(sum(points, (one) => one[used]) / points.length)}, highest {format(highest)}
-        </span>
+        <span class="quiet">{summary}</span>
       </figcaption>
       <span class="chart-top">{format(top)}</span>
       <div class="chart-plot">
-        <Plot steps={steps} quantity={quantity} top={top} chosen={chosen} />
+        <Plot {...props} />
         <input
           type="range"
           aria-label={`${title} at a time`}
-          aria-valuetext={[moment, ...Object.values(words)].join(", ")}
+          aria-valuetext={[moment, readings.map(({ text }) => text), deploy ?? []]
+            .flat()
+            .join(", ")}
           max={length - 1}
           value={at}
           onInput={({ currentTarget }) => choose(currentTarget.valueAsNumber)}
@@ -59,42 +49,54 @@ export function Chart({ view, quantity }: ChartProps): VNode {
           onBlur={() => choose(undefined)}
         />
       </div>
-      <Axis view={view} />
+      <Axis period={period} />
       <p class="chart-reading">
         <span class="quiet">{moment}</span>
-        {Object.entries(words).map(([kind, text]) => (
+        {readings.map(({ kind, text }) => (
           <span class={`key-${kind}`}>{text}</span>
         ))}
+        {deploys.length > 0 && (
+          <span class="quiet key-deploy">{deploy ?? counted(deploys.length, "deploy")}</span>
+        )}
       </p>
     </figure>
   );
 }
 
-interface PlotProps {
-  readonly steps: readonly (UsagePoint | undefined)[];
-  readonly quantity: Quantity;
-  readonly top: number;
-  readonly chosen: number | undefined;
+function readingsAt(step: number, series: Series): { kind: string; text: string }[] {
+  const readings = (["solid", "dashed"] as const).flatMap((kind) => {
+    const line = series[kind];
+    const value = line?.values[step];
+    if (!line || value === undefined) return [];
+    return { kind, text: `${series.format(value)} ${line.label(step)}` };
+  });
+  return readings.length > 0 ? readings : [{ kind: "gap", text: series.absence }];
 }
 
-function Plot({ steps, quantity, top, chosen }: PlotProps): VNode {
-  const used = steps.map((point) => point?.[quantity.used]);
-  const reserved = steps.map((point) => point?.[quantity.reserved]);
+function Plot({ series, period, deploys, chosen }: ChartProps): VNode {
+  const { title, top, solid, dashed, absence } = series;
+  const { length } = solid.values;
   // The present step may still get its first sample.
-  const gaps = stretchesOf(used).filter(({ isGap, from }) => isGap && from < steps.length - 1);
+  const gaps = stretchesOf(solid.values).filter(
+    ({ isGap, from }) => isGap && from < length - 1 && absence === "nothing measured",
+  );
+  const marked = deploys.length > 0 ? ` and ${counted(deploys.length, "deploy")}` : "";
+  const marks = deploys.map(({ atMs }) => (atMs - period.fromMs) / period.stepMs);
   return (
     <svg
       role="img"
-      aria-label={`${quantity.title} over time, with ${counted(gaps.length, "gap")}`}
-      viewBox={`0 0 ${steps.length} 100`}
+      aria-label={`${title} over time, with ${counted(gaps.length, "gap")}${marked}`}
+      viewBox={`0 0 ${length} 100`}
       preserveAspectRatio="none"
     >
       {gaps.map(({ from, to }) => (
         <rect class="chart-gap" x={from} width={to - from} height={100} />
       ))}
-      <path class="chart-area" d={pathOf(used, top, "area")} />
-      <path class="chart-reserved" d={pathOf(reserved, top, "line")} />
-      <path class="chart-used" d={pathOf(used, top, "line")} />
+      <path class="chart-deploys" d={marks.map((x) => `M${x},0V100`).join("")} />
+      <path class="chart-deploy-heads" d={marks.map((x) => `M${x},0v0.01`).join("")} />
+      <path class="chart-area" d={pathOf(solid.values, top, "area")} />
+      {dashed && <path class="chart-dashed" d={pathOf(dashed.values, top, "line")} />}
+      <path class="chart-solid" d={pathOf(solid.values, top, "line")} />
       {chosen !== undefined && <path class="chart-cursor" d={`M${chosen + 0.5},0V100`} />}
     </svg>
   );
@@ -103,10 +105,10 @@ function Plot({ steps, quantity, top, chosen }: PlotProps): VNode {
 /** A label further right would not fit on a phone. */
 const lastLabelShare = 0.9;
 
-function Axis({ view }: Pick<ChartProps, "view">): VNode {
+function Axis({ period }: Pick<ChartProps, "period">): VNode {
   return (
     <div class="chart-axis" aria-hidden="true">
-      {ticksOf(view.fromMs, view.toMs).map(({ share, label }) => (
+      {ticksOf(period.fromMs, period.toMs).map(({ share, label }) => (
         <span style={{ left: `${share * 100}%` }}>{share < lastLabelShare && label}</span>
       ))}
     </div>

@@ -14,7 +14,7 @@ it.each([
   [512, 2, 768],
   [1900, 2, 2048],
 ] as const)("ends the scale for %d at a round number", (highest, base, top) => {
-  expect(topOf(highest, base)).toBeCloseTo(top);
+  expect(topOf(highest, 0.1, base)).toBeCloseTo(top);
 });
 
 it("marks each midnight of a week", () => {

@@ -35,9 +35,13 @@ export function pathOf(values: Values, top: number, shape: "line" | "area"): str
     .join("");
 }
 
-/** A round number a little above the highest value: by tens for processors, by twos for memory. */
-export function topOf(highest: number, base: 2 | 10): number {
-  const least = Math.max(highest * 1.05, base === 2 ? 2 : 0.1);
+export function highestOf(values: Values): number {
+  return Math.max(0, ...values.map((value) => value ?? 0));
+}
+
+/** A round number a little above the highest value: by tens, or by twos for memory. */
+export function topOf(highest: number, lowestTop: number, base: 2 | 10 = 10): number {
+  const least = Math.max(highest * 1.05, lowestTop);
   const power = base ** Math.floor(Math.log(least) / Math.log(base));
   return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((times) => times * power >= least) ?? 10);
 }

@@ -1,31 +1,15 @@
 import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
 import type { UsageView } from "../../contract";
 import { v1 } from "../../live/api";
-import { minute } from "../../live/clock";
+import { minute, nowMs } from "../../live/clock";
 import { useAnswer } from "../../live/use-answer";
 import { queryValue } from "../../route/router";
-import { formatCpus, formatSize } from "../../text/amounts";
 import { Choice } from "../../ui/filter";
 import { Empty, Pending, Section } from "../../ui/page";
-import { Chart, type Quantity } from "./chart";
-
-const quantities: readonly Quantity[] = [
-  {
-    title: "Processors",
-    used: "cpus",
-    reserved: "reservedCpus",
-    base: 10,
-    format: (cpus) => (cpus > 0 && cpus < 0.01 ? `${cpus.toFixed(3)} cpus` : formatCpus(cpus)),
-  },
-  // A mean would hide the moment at which memory ran out.
-  {
-    title: "Peak memory",
-    used: "peakMemMiB",
-    reserved: "reservedMemMiB",
-    base: 2,
-    format: formatSize,
-  },
-];
+import { Chart } from "./chart";
+import { type Deploy, deploysIn } from "./deploys";
+import { requestSeries, resourceSeries } from "./series";
 
 const ranges = [
   ["", "Last week"],
@@ -35,9 +19,10 @@ const ranges = [
 interface UsageProps {
   readonly of: "nodes" | "services";
   readonly name: string;
+  readonly history?: readonly Deploy[];
 }
 
-export function UsageCharts({ of, name }: UsageProps): VNode {
+export function UsageCharts({ of, name, history = [] }: UsageProps): VNode {
   const range = queryValue("range") === "day" ? "day" : "week";
   const { value, problem } = useAnswer<UsageView>(v1`/${of}/${name}/usage?range=${range}`, [
     minute.value,
@@ -45,16 +30,31 @@ export function UsageCharts({ of, name }: UsageProps): VNode {
   return (
     <Section title="Usage" aside={<Choice label="Time shown" parameter="range" options={ranges} />}>
       {(!value || problem !== undefined) && <Pending problem={problem} />}
-      {value?.points.length === 0 && <Empty title="Nothing was measured in this time" />}
-      {value && value.points.length > 0 && (
-        <div class="columns">
-          {quantities.map((quantity) => (
-            <Chart view={value} quantity={quantity} />
-          ))}
-        </div>
-      )}
+      {value && <Charts view={value} deploys={deploysIn(value, history)} />}
       {value && <SilentNodes nodes={value.silent} />}
     </Section>
+  );
+}
+
+interface ChartsProps {
+  readonly view: UsageView;
+  readonly deploys: readonly Deploy[];
+}
+
+function Charts({ view, deploys }: ChartsProps): VNode {
+  const [chosen, choose] = useState<number | undefined>(undefined);
+  // The last step's count stands still until the next answer, so its length must too.
+  const all = useMemo(
+    () => [...requestSeries(view, nowMs.peek()), ...resourceSeries(view)],
+    [view],
+  );
+  if (all.length === 0) return <Empty title="Nothing was measured in this time" />;
+  return (
+    <div class="charts">
+      {all.map((series) => (
+        <Chart key={series.title} series={series} period={view} {...{ deploys, chosen, choose }} />
+      ))}
+    </div>
   );
 }
 
