@@ -71,3 +71,4 @@ export type {
   UsagePoint,
   UsageView,
 } from "../../agent/src/contract/history";
+export type { FoundLine, LogPage } from "../../agent/src/contract/log-search";

@@ -283,7 +283,7 @@ it("logs go on when the master is killed, without a gap or a repeat, and the pag
   for (const page of pages) {
     await visit(page, "/services/web");
     await expectShown(page.getByText("All 3 instances are healthy."));
-    await page.getByRole("link", { name: "Logs", exact: true }).click();
+    await page.getByRole("main").getByRole("link", { name: "Logs", exact: true }).click();
     await page.getByLabel("Filter lines").fill("tick");
     await untilEachInstanceGoesOn(page);
   }

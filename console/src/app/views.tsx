@@ -5,6 +5,7 @@ import { ActivityPage } from "../views/activity/activity-page";
 import { JobPage } from "../views/jobs/job-page";
 import { JobsPage } from "../views/jobs/jobs-page";
 import { RunPage } from "../views/jobs/run-page";
+import { LogSearchPage } from "../views/log-search/log-search-page";
 import { NodePage } from "../views/nodes/node-page";
 import { NodesPage } from "../views/nodes/nodes-page";
 import { OverviewPage } from "../views/overview/overview-page";
@@ -36,6 +37,7 @@ const areas = new Map<string | undefined, Area>([
   ],
   ["volumes", ([name]) => (name ? <VolumePage key={name} name={name} /> : <VolumesPage />)],
   ["roles", ([name]) => <RolesPage chosen={name} />],
+  ["logs", () => <LogSearchPage />],
   ["activity", () => <ActivityPage />],
 ]);
 

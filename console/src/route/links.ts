@@ -7,6 +7,11 @@ function pathTo(...segments: readonly string[]): string {
 
 export type ServiceTab = "logs" | "history" | "change";
 
+/** A search in the logs as the reader typed it. `name` is a service or a job. */
+export type LogSearchFields = Partial<
+  Readonly<Record<"grep" | "name" | "scope" | "since" | "until" | "context" | "ignoreCase", string>>
+>;
+
 export const links = {
   overview: pathTo(),
   nodes: pathTo("nodes"),
@@ -15,6 +20,10 @@ export const links = {
   volumes: pathTo("volumes"),
   roles: pathTo("roles"),
   activity: pathTo("activity"),
+  logs: (fields: LogSearchFields = {}): string => {
+    const query = new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""));
+    return query.size > 0 ? `${pathTo("logs")}?${query.toString()}` : pathTo("logs");
+  },
   scope: (name: string): string => `${pathTo("services")}?scope=${encodeURIComponent(name)}`,
   node: (name: string): string => pathTo("nodes", name),
   service: (name: string, tab?: ServiceTab): string =>
@@ -46,5 +55,6 @@ export const areas = [
   { label: "Volumes", href: links.volumes },
   { label: "Nodes", href: links.nodes },
   { label: "Roles", href: links.roles },
+  { label: "Logs", href: links.logs() },
   { label: "Activity", href: links.activity },
 ] as const;

@@ -24,6 +24,20 @@ export function formatClock(atMs: number): string {
   return clock.format(atMs);
 }
 
+const instants = new Intl.DateTimeFormat("en-GB", {
+  day: "2-digit",
+  month: "short",
+  hour: "2-digit",
+  minute: "2-digit",
+  second: "2-digit",
+  fractionalSecondDigits: 3,
+});
+
+/** `02 Mar, 14:03:59.120` in the reader's time zone. */
+export function formatInstant(atMs: number): string {
+  return instants.format(atMs);
+}
+
 const days = new Intl.DateTimeFormat("en-GB", { dateStyle: "full" });
 
 export function formatDay(atMs: number): string {

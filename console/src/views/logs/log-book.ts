@@ -87,9 +87,13 @@ export function filterLines(lines: readonly KeptLine[], filter: LogFilter): Kept
 /** Splits a text so that the parts with an odd index are the words of the query. */
 export function splitAtWords(text: string, query: string): string[] {
   const words = query.split(/\s+/).filter((word) => word !== "");
-  if (words.length === 0) return [text];
-  const literal = words.map((word) => word.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
-  return text.split(new RegExp(`(${literal.join("|")})`, "i"));
+  return words.length === 0 ? [text] : text.split(patternOf(words, "i"));
+}
+
+/** Finds and captures any of the texts, letter for letter. */
+export function patternOf(texts: readonly string[], flags: "i" | ""): RegExp {
+  const literal = texts.map((text) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+  return new RegExp(`(${literal.join("|")})`, flags);
 }
 
 /** Covers clocks that differ between nodes, and lines that were still on their way. */

@@ -99,24 +99,38 @@ interface LineProps {
 function Line({ line, words, isMerged }: LineProps): VNode {
   return useMemo(() => {
     const { text, origin } = line;
-    const parts = splitAtWords(text, words);
     return (
       <div class={`log-line ${origin?.stream ?? ""}`}>
         {origin && <span class="log-time">{formatClock(origin.atMs)}</span>}
-        {origin && isMerged && (
-          <a
-            class="log-source"
-            href={links.task(origin.task)}
-            tabIndex={-1}
-            style={{ "--hue": hueAt(indexOfName(origin.task)) }}
-          >
-            {origin.node} {shortTaskId(origin.task).slice(0, 4)}
-          </a>
-        )}
-        <span class="log-text">
-          {parts.map((part, index) => (index % 2 === 1 ? <mark>{part}</mark> : part))}
-        </span>
+        {origin && isMerged && <Source task={origin.task} node={origin.node} />}
+        <span class="log-text">{marked(splitAtWords(text, words))}</span>
       </div>
     );
   }, [line, words]);
+}
+
+interface SourceProps {
+  readonly task: string;
+  readonly node: string;
+  /** It also names the service or the job. */
+  readonly isNamed?: boolean;
+}
+
+export function Source({ task, node, isNamed = false }: SourceProps): VNode {
+  return (
+    <a
+      class="log-source"
+      href={links.task(task)}
+      tabIndex={-1}
+      style={{ "--hue": hueAt(indexOfName(task)) }}
+    >
+      {isNamed && task.replace(/\..*/, " ")}
+      {node} {shortTaskId(task).slice(0, 4)}
+    </a>
+  );
+}
+
+/** Highlights the parts with an odd index. */
+export function marked(parts: readonly string[]): ComponentChildren {
+  return parts.map((part, index) => (index % 2 === 1 ? <mark>{part}</mark> : part));
 }

@@ -2,9 +2,10 @@ import type { VNode } from "preact";
 import type { AttemptView, RunView } from "../../contract";
 import { v1 } from "../../live/api";
 import { connections } from "../../live/cluster";
+import { links } from "../../route/links";
 import { queryValue } from "../../route/router";
 import { shortTaskId } from "../../text/words";
-import { Choice } from "../../ui/filter";
+import { Choice, filterText } from "../../ui/filter";
 import { linesKept } from "./log-book";
 import { LogView } from "./log-view";
 import { readLines, readText, useLog } from "./use-log";
@@ -24,6 +25,9 @@ export function ServiceLogs({ name }: { readonly name: string }): VNode {
     <LogView log={log} isMerged>
       <Choice label="Instance" parameter="task" options={[["", "All instances"], ...instances]} />
       <StreamChoice />
+      <a href={links.logs({ name, grep: filterText(), ignoreCase: "true" })}>
+        Search the last week
+      </a>
     </LogView>
   );
 }

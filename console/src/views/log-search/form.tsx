@@ -1,0 +1,99 @@
+import type { TargetedEvent, VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { live } from "../../live/cluster";
+import { links, type LogSearchFields } from "../../route/links";
+import { knownScopes } from "../../ui/scope-choice";
+
+type Fields = Required<LogSearchFields>;
+
+interface FormProps {
+  readonly fields: Fields;
+  readonly onSubmit: (fields: Fields) => void;
+}
+
+/** A search makes every node read its disk, so typing begins none. */
+export function SearchForm({ fields, onSubmit }: FormProps): VNode {
+  const [draft, setDraft] = useState(fields);
+  useLayoutEffect(() => setDraft(fields), [links.logs(fields)]);
+  const change = (part: LogSearchFields): void => setDraft((before) => ({ ...before, ...part }));
+  const bind = (field: keyof Fields) => ({
+    value: draft[field],
+    spellcheck: false,
+    autocapitalize: "off" as const,
+    onInput: ({ currentTarget }: TargetedEvent<HTMLInputElement>) =>
+      change({ [field]: currentTarget.value }),
+  });
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    onSubmit(draft);
+  };
+  return (
+    <form class="log-search" role="search" aria-label="Logs" onSubmit={submit}>
+      <label class="log-search-text">
+        Text
+        <input type="search" placeholder="Exact text, such as a request's id" {...bind("grep")} />
+      </label>
+      <SourceChoice name={draft.name} scope={draft.scope} onChange={change} />
+      <label>
+        Since
+        <input placeholder="e.g. 3d or 9:30" {...bind("since")} />
+      </label>
+      <label>
+        Until
+        <input placeholder="now" {...bind("until")} />
+      </label>
+      <label class="log-search-context">
+        Lines around
+        <input type="number" min={0} max={200} placeholder="0" {...bind("context")} />
+      </label>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={draft.ignoreCase === "true"}
+          onChange={({ currentTarget }) =>
+            change({ ignoreCase: currentTarget.checked ? "true" : "" })
+          }
+        />
+        Ignore case
+      </label>
+      <button class="primary">Find</button>
+    </form>
+  );
+}
+
+interface SourceProps extends Pick<Fields, "name" | "scope"> {
+  readonly onChange: (source: LogSearchFields) => void;
+}
+
+function SourceChoice({ name, scope, onChange }: SourceProps): VNode {
+  const names = [...live.services.list.value, ...live.jobs.list.value].map(({ spec }) => spec.name);
+  const choose = ({ currentTarget }: TargetedEvent<HTMLSelectElement>): void => {
+    const [scope = "", name = ""] = currentTarget.value.split("/");
+    onChange({ scope, name });
+  };
+  // Logs outlive what wrote them, so the address may name what the cluster lacks.
+  const group = (label: string, all: readonly string[], valueOf: (one: string) => string) => {
+    const options = [...new Set(all)].filter((one) => one !== "");
+    return (
+      options.length > 0 && (
+        <optgroup label={label}>
+          {options.map((one) => (
+            <option key={one} value={valueOf(one)}>
+              {one}
+            </option>
+          ))}
+        </optgroup>
+      )
+    );
+  };
+  return (
+    <label>
+      Source
+      <select value={name === "" ? `${scope}/` : `/${name}`} onChange={choose}>
+        <option value="/">Everything</option>
+        {group("Scopes", [...knownScopes(), scope], (one) => `${one}/`)}
+        {group("Services and jobs", [...names, name], (one) => `/${one}`)}
+      </select>
+    </label>
+  );
+}

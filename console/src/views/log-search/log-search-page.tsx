@@ -1,0 +1,76 @@
+import { signal } from "@preact/signals";
+import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { LogPage } from "../../contract";
+import { get, v1 } from "../../live/api";
+import { nowMs } from "../../live/clock";
+import { live } from "../../live/cluster";
+import { may } from "../../live/session";
+import { links, type LogSearchFields } from "../../route/links";
+import { navigate, queryValue } from "../../route/router";
+import { messageOf } from "../../text/words";
+import { Empty, Page } from "../../ui/page";
+import { SearchForm } from "./form";
+import { questionOf } from "./query";
+import { Results, SearchProblem } from "./results";
+import { LogSearch, noFindings } from "./search";
+
+export function LogSearchPage(): VNode {
+  return (
+    <Page
+      title="Logs"
+      facts="The last week's output of services and jobs, also of those that have ended"
+    >
+      {may("services") || may("jobs") ? (
+        <Search />
+      ) : (
+        <Empty title="You may read neither services nor jobs" />
+      )}
+    </Page>
+  );
+}
+
+function Search(): VNode {
+  const fields = {
+    grep: queryValue("grep"),
+    name: queryValue("name"),
+    scope: queryValue("scope"),
+    since: queryValue("since"),
+    until: queryValue("until"),
+    context: queryValue("context"),
+    ignoreCase: queryValue("ignoreCase"),
+  };
+  const address = links.logs(fields);
+  const [repeats, setRepeats] = useState(0);
+  // Nodes answer without a master. Only a scope's search is begun again when its names are known.
+  const knowsNames = fields.scope === "" || live.services.isKnown;
+  const search = useMemo(() => searchFor(fields), [address, repeats, knowsNames]);
+  const submit = (next: LogSearchFields): void =>
+    links.logs(next) === address ? setRepeats(repeats + 1) : navigate(links.logs(next));
+  return (
+    <>
+      <SearchForm fields={fields} onSubmit={submit} />
+      {typeof search === "string" ? (
+        <SearchProblem text={search} />
+      ) : (
+        <Results search={search} fields={fields} />
+      )}
+    </>
+  );
+}
+
+/** Returns the mistake if a field has one. */
+function searchFor(fields: Required<LogSearchFields>): LogSearch | string {
+  const workloads = [...live.services.list.peek(), ...live.jobs.list.peek()].map(
+    ({ spec }) => spec,
+  );
+  try {
+    return new LogSearch(questionOf(fields, workloads, nowMs.peek()), readPage, signal(noFindings));
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+function readPage(query: URLSearchParams, stop: AbortSignal): Promise<LogPage> {
+  return get(`${v1`/logs`}?${query.toString()}`, stop);
+}
