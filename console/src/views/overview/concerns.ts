@@ -1,6 +1,6 @@
 import type { LiveJob, NodeView, ServiceView, StandingProblem, VolumeView } from "../../contract";
 import { links } from "../../route/links";
-import { compareTones, type Standing } from "../../ui/tone";
+import { compareTones, problemStanding, type Standing } from "../../ui/tone";
 import { jobStanding, jobSummary } from "../jobs/standing";
 import { nodeStanding } from "../nodes/standing";
 import { serviceStanding, serviceSummary } from "../services/standing";
@@ -19,6 +19,7 @@ const nextSteps: Readonly<Record<string, string>> = {
   Failing: "See its last lines",
   "No place": "See what to change",
   "Rolled back": "See what failed",
+  "Requests fail": "See the requests",
   Canary: "Compare the versions",
   Failed: "See its output",
   Drained: "See the node",
@@ -70,12 +71,11 @@ export function underWay(cluster: Cluster, nowMs: number): Concern[] {
 }
 
 function ofProblem(problem: StandingProblem): Concern {
-  const { kind, name, member, cause, severity, message, brief = message } = problem;
+  const { kind, name, member, message, brief = message } = problem;
   return {
     kind,
     name,
-    tone: severity === "error" ? "bad" : "warn",
-    label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
+    ...problemStanding(problem),
     summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
     href:
       kind === "node" || kind === "volume" || kind === "service" || kind === "job"

@@ -11,7 +11,7 @@ import { EndedInstances } from "./ended-instances";
 import { History } from "./history";
 import { Restart } from "./service-actions";
 import { ServiceStatus } from "./service-status";
-import { serviceStanding, wantedInstances } from "./standing";
+import { wantedInstances, worstStanding } from "./standing";
 
 const list = { label: "Services", href: links.services };
 
@@ -28,7 +28,7 @@ export function ServicePage({ name, tab }: ServicePageProps): VNode {
     <Page
       title={name}
       trail={[list]}
-      standing={serviceStanding(service)}
+      standing={worstStanding(service, live.problems.list.value)}
       facts={<Facts service={service} />}
       actions={service.phase !== "unreadable" && <Restart service={service} />}
       tabs={[

@@ -11,11 +11,12 @@ import { sentence } from "../../text/words";
 import { Callout, Section } from "../../ui/page";
 import { UsageCharts } from "../usage/usage";
 import { Failures } from "../why/failures";
+import { ProblemCallout } from "../why/problem";
 import { Refusals } from "../why/refusals";
 import { useHistory } from "./history";
 import { suggestEdits } from "./suggestion";
 import { Promote, RollBack } from "./service-actions";
-import { serviceStanding, serviceSummary, wayBack } from "./standing";
+import { furtherProblems, serviceStanding, serviceSummary, wayBack } from "./standing";
 import { Versions } from "./versions";
 
 /** Says what is the matter, then shows the instances, the evidence and the way out. */
@@ -31,7 +32,7 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
   const hasEvidence = refusals.length > 0 || failures.length > 0;
   return (
     <>
-      <Verdict service={service} history={history} />
+      <Verdicts service={service} history={history} />
       {hasEvidence && serviceStanding(service).tone !== "good" ? (
         <>
           <div class="columns">
@@ -59,6 +60,20 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
 interface VerdictProps {
   readonly service: ServiceView;
   readonly history: readonly ServiceVersionView[];
+}
+
+/** A green verdict below a problem would contradict it. */
+function Verdicts({ service, history }: VerdictProps): VNode {
+  const problems = furtherProblems(service, live.problems.list.value);
+  const isContradicted = problems.length > 0 && serviceStanding(service).tone === "good";
+  return (
+    <>
+      {problems.map((problem) => (
+        <ProblemCallout problem={problem} />
+      ))}
+      {!isContradicted && <Verdict service={service} history={history} />}
+    </>
+  );
 }
 
 function Verdict({ service, history }: VerdictProps): VNode {

@@ -12,19 +12,20 @@ import { Meter } from "../../ui/meter";
 import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { compareTones } from "../../ui/tone";
-import { serviceStanding, serviceSummary, wantedInstances } from "./standing";
+import { wantedInstances, worstStanding } from "./standing";
+
+const standingOf = (service: ServiceView) => worstStanding(service, live.problems.list.value);
 
 const columns: readonly Column<ServiceView>[] = [
   { title: "Service", cell: ({ spec }) => <a href={links.service(spec.name)}>{spec.name}</a> },
-  { title: "State", cell: (service) => <Status {...serviceStanding(service)} /> },
+  { title: "State", cell: (service) => <Status {...standingOf(service)} /> },
   { title: "Healthy", cell: healthyMeter },
   { title: "Image", cell: ({ spec }) => <span class="mono image">{spec.image}</span> },
   { title: "Each", cell: ({ spec }) => `${formatCpus(spec.cpus)}, ${formatSize(spec.memMiB)}` },
   {
     title: "Why",
     kind: "prose",
-    cell: (service) =>
-      serviceStanding(service).tone !== "good" && sentence(serviceSummary(service)),
+    cell: (service) => standingOf(service).tone !== "good" && sentence(standingOf(service).summary),
   },
 ];
 
@@ -38,7 +39,7 @@ export function ServicesPage(): VNode {
   const services = live.services.list.value
     .filter(({ spec }) => isInChosenScope(spec))
     .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
-    .sort((a, b) => compareTones(serviceStanding(a).tone, serviceStanding(b).tone));
+    .sort((a, b) => compareTones(standingOf(a).tone, standingOf(b).tone));
   return (
     <ListPage
       title="Services"

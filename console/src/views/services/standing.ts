@@ -1,7 +1,7 @@
-import type { LiveTask, ServiceVersionView, ServiceView } from "../../contract";
+import type { LiveTask, ServiceVersionView, ServiceView, StandingProblem } from "../../contract";
 import { groupBy } from "../../live/collections";
 import { shortVersion } from "../../text/words";
-import type { Standing } from "../../ui/tone";
+import { compareTones, problemStanding, type Standing } from "../../ui/tone";
 
 export function wantedInstances({ nodes, scale, spec }: ServiceView): number {
   return nodes ?? scale?.wish ?? spec.instances;
@@ -41,6 +41,29 @@ function countStanding(service: ServiceView): Standing {
   if (scale?.silent !== undefined) return { tone: "warn", label: "Load unknown" };
   if (wantedInstances(service) > 0) return { tone: "good", label: "Running" };
   return { tone: "idle", label: scale ? "Idle" : "Stopped" };
+}
+
+/** The service's standing problems of which its own state says nothing, such as failing requests. */
+export function furtherProblems(
+  service: ServiceView,
+  all: readonly StandingProblem[],
+): StandingProblem[] {
+  const { spec, problem, rolledBack, routes, certificate, scale } = service;
+  const said = [problem, rolledBack?.why, routes?.problem, certificate?.problem, scale?.short];
+  return all
+    .filter(({ kind, name }) => kind === "service" && name === spec.name)
+    .filter(({ message }) => !said.some((text) => text !== undefined && message.endsWith(text)));
+}
+
+/** The most urgent of the service's state and its further problems. */
+export function worstStanding(
+  service: ServiceView,
+  all: readonly StandingProblem[],
+): Standing & { readonly summary: string } {
+  const own = { ...serviceStanding(service), summary: serviceSummary(service) };
+  return furtherProblems(service, all)
+    .map((one) => ({ ...problemStanding(one), summary: one.brief ?? one.message }))
+    .reduce((worst, one) => (compareTones(one.tone, worst.tone) < 0 ? one : worst), own);
 }
 
 /** One sentence: what the service waits for, or what is wrong with it. */

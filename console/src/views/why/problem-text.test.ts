@@ -1,0 +1,21 @@
+import { linesOfProblem, pageOfCommand } from "./problem-text";
+
+it("breaks a message after sentences and items, and finds its commands", () => {
+  expect(
+    linesOfProblem("1.5 % of 'web' fail. GET /a.b;c; GET /d. It's in 'covey why web'."),
+  ).toEqual([
+    ["1.5 % of 'web' fail."],
+    ["GET /a.b;c;"],
+    ["GET /d."],
+    ["It's in ", "covey why web", "."],
+  ]);
+});
+
+it.each([
+  ["covey logs web --grep a&b --context 30", "/console/logs?name=web&grep=a%26b&context=30"],
+  ["covey logs --since 3d", "/console/logs?since=3d"],
+  ["covey logs web --grep a --stderr", undefined],
+  ["covey rollback web", undefined],
+])("links '%s' only to a search that means the same", (command, page) => {
+  expect(pageOfCommand(command)).toBe(page);
+});

@@ -1,0 +1,24 @@
+/** A standing problem is one line of text. A page has room to lay it out. */
+import { links } from "../../route/links";
+
+/** Messages put a command in quotes. */
+const command = /['`](covey [^'`\n]+)['`]/;
+
+/** Gives each sentence and each item of a list a line, whose parts with an odd index are commands. */
+export function linesOfProblem(message: string): string[][] {
+  return message.split(/\n+|(?<=[.;]) +/).map((line) => line.split(command));
+}
+
+/** The page that shows what a command prints. undefined: the console has none. */
+export function pageOfCommand(text: string): string | undefined {
+  const [, name, options = ""] =
+    /^covey logs(?: ([a-z\d][a-z\d-]*))?((?: --(?:grep|since|until|context) [^\s"]+)+)$/.exec(
+      text,
+    ) ?? [];
+  if (options === "") return undefined;
+  const pairs = options
+    .split(" --")
+    .slice(1)
+    .map((option) => option.split(" ") as [string, string]);
+  return links.logs({ name: name ?? "", ...Object.fromEntries(pairs) });
+}
