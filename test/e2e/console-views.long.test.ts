@@ -2,7 +2,10 @@
 import axe from "axe-core";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import type { ConsoleFiles } from "../../agent/src/contract/console";
-import type { SimulatedCluster } from "../../agent/test/benches/simulated-cluster";
+import type {
+  SimulatedCluster,
+  SimulatedOptions,
+} from "../../agent/test/benches/simulated-cluster";
 import { startSimulatedCluster } from "../../agent/test/benches/simulated-cluster";
 import { load, newPage, openBrowser, signedInPage, visit } from "../../scripts/console/browser";
 import { buildConsole } from "../../scripts/console/build";
@@ -11,7 +14,11 @@ import { button, confirm, expectShown, watchForFaults } from "./console-browser"
 jest.setTimeout(600_000);
 
 const phone = { width: 390, height: 844 };
-const lists = ["", "/services", "/jobs", "/volumes", "/nodes", "/roles", "/activity"];
+const looks = [
+  ["light, on a desk", { colorScheme: "light" }],
+  ["dark, on a phone", { colorScheme: "dark", viewport: phone }],
+] as const;
+const lists = ["", "/services", "/jobs", "/volumes", "/nodes", "/roles", "/logs", "/activity"];
 
 let browser: Browser | undefined;
 let files: ConsoleFiles;
@@ -32,7 +39,7 @@ afterEach(async () => {
 
 afterAll(() => browser?.close());
 
-function simulate(size: "empty" | "shop" | "large"): void {
+function simulate(size: SimulatedOptions["size"]): void {
   beforeAll(async () => {
     cluster = await startSimulatedCluster({ size, files });
   });
@@ -111,10 +118,7 @@ describe("a shop with troubles", () => {
     await expectShown(page.getByText("out of memory"));
   });
 
-  it.each([
-    ["light, on a desk", { colorScheme: "light" }],
-    ["dark, on a phone", { colorScheme: "dark", viewport: phone }],
-  ] as const)("has no barriers in any view: %s", async (_name, look) => {
+  it.each(looks)("has no barriers in any view: %s", async (_name, look) => {
     const page = await open(look);
     const found = await barriersAt(page, [
       ...lists,
@@ -222,6 +226,83 @@ describe("a shop with troubles", () => {
     await expectShown(page.getByRole("cell", { name: /the last/ }));
     await confirm(page, "Back up now");
     await expectShown(page.locator(".page-title").getByText("Succeeded"));
+  });
+});
+
+describe("a busy site whose requests fail", () => {
+  simulate("incident");
+
+  it("charts requests with their deploys, but only for a service that has some", async () => {
+    const page = await open();
+    await visit(page, "/services/ads-web");
+    await expectShown(page.getByRole("img", { name: /and 9 deploys$/ }).nth(4));
+    await page.getByRole("slider", { name: "Requests at a time" }).fill(String(7 * 48 - 12));
+    await expectShown(page.getByText("30 s p95"));
+    const errors = page.getByRole("slider", { name: "Errors at a time" });
+    expect(await errors.getAttribute("aria-valuetext")).toMatch(/100 % .* deploy \w+ at .* by ci/);
+    await visit(page, "/services/ads-tools");
+    const titles = page.getByRole("figure").getByRole("heading");
+    expect(await titles.allInnerTexts()).toEqual(["Processors", "Peak memory"]);
+  });
+
+  it("leads from the problem to the traceback, which stays text, and says what is missing", async () => {
+    const page = await open();
+    await page.getByRole("link", { name: /Requests fail ads-web/ }).click();
+    await expectShown(page.locator(".page-title").getByText("Requests fail"));
+    await expectShown(page.getByText("/<b>48213</b>/"));
+    await page.getByRole("link", { name: /^covey logs ads-web/ }).click();
+    await expectShown(page.getByText("1 matching line in all."));
+    const id = await page.getByRole("searchbox").inputValue();
+    expect(await page.locator("mark").allInnerTexts()).toEqual([id]);
+    const lines = await page.locator(".log-text").allInnerTexts();
+    expect(lines.slice(30, 32)).toEqual([
+      `ERROR request ${id} failed`,
+      "Traceback (most recent call last):",
+    ]);
+    expect(lines).toContain("form: <img src=x onerror=alert(1)> and more");
+    await expectShown(page.getByText("'n3' did not answer"));
+    await expectShown(page.getByText("for its budget"));
+  });
+
+  it("searches a scope by keyboard, goes back page by page, and keeps the search in the address", async () => {
+    const page = await open();
+    await visit(page, "/logs");
+    await page.getByLabel("Source").selectOption({ label: "ads" });
+    await page.getByLabel("Ignore case").press("Space");
+    await page.getByRole("searchbox").pressSequentially("get /\n");
+    await page.waitForURL(/grep=get.*scope=ads/);
+    await load(page, page.url());
+    await button(page, "Show older").press("Enter");
+    await expectShown(page.getByText("367 matching lines in all."));
+    await expectShown(page.locator("[role=log]:focus"));
+    expect(await page.getByRole("log").getByRole("link", { name: "ads-web" }).count()).toBe(367);
+    await page.goBack();
+    await expectShown(page.getByRole("log").getByRole("link", { name: "ads-tools" }));
+    expect(await page.getByRole("searchbox").inputValue()).toBe("");
+  });
+
+  it("finds a word deep in a long line, within the period, and explains a wrong time", async () => {
+    const page = await open();
+    await visit(page, "/services/ads-web/logs?q=needle");
+    await page.getByRole("link", { name: "Search the last week" }).click();
+    await expectShown(page.locator("mark", { hasText: "needle" }));
+    await button(page, "Show all 15,016 characters").click();
+    await expectShown(page.getByText(/^payload A/));
+    for (const [field, time, answer] of [
+      ["Since", "lunch", "Since is 'lunch', but must be a time such as"],
+      ["Since", "2h", "No line matches."],
+      ["Since", "3d", "1 matching line in all."],
+      ["Until", "1d", "No line matches."],
+    ] as const) {
+      await page.getByLabel(field).fill(time);
+      await button(page, "Find").click();
+      await expectShown(page.getByText(answer));
+    }
+  });
+
+  it.each(looks)("has no barriers in its problem, charts and search: %s", async (_name, look) => {
+    const paths = ["", "/services/ads-web", "/logs?grep=ERROR&context=8", "/logs?since=lunch"];
+    expect(await barriersAt(await open(look), paths)).toEqual([]);
   });
 });
 

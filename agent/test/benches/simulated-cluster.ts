@@ -18,13 +18,15 @@ import { knownPrincipals, sha256 } from "../fakes/principals";
 import { ScriptedExec } from "../fakes/scripted-exec";
 import { silentLog } from "../fakes/silent-log";
 import type { ClusterWorld } from "../simulation/cluster-world";
+import { incidentScene } from "./simulated/incident-scene";
 import { simulatedPast } from "./simulated/past";
+import { pastLogs } from "./simulated/past-logs";
 import { emptyScene, largeScene } from "./simulated/plain-scenes";
 import { SimulatedOutput } from "./simulated/programs";
 import { masterAs, type Scene } from "./simulated/scene";
 import { shopScene } from "./simulated/shop-scene";
 
-const scenes = { empty: emptyScene, shop: shopScene, large: largeScene };
+const scenes = { empty: emptyScene, shop: shopScene, large: largeScene, incident: incidentScene };
 const address = "127.0.0.1";
 /** How often simulated time catches up with the clock. */
 const stepMs = 20;
@@ -66,6 +68,7 @@ export async function startSimulatedCluster(options: SimulatedOptions): Promise<
     certificates: [],
   };
   await world.settled(masterAs(world, "ann").putPrincipal(reader));
+  raiseProblems(scene);
   await apis.listen();
   const pace = keepPace(world, () => apis.followStore());
   return {
@@ -88,6 +91,12 @@ export async function startSimulatedCluster(options: SimulatedOptions): Promise<
       pace.stop();
     },
   };
+}
+
+function raiseProblems({ world, problems = [] }: Scene): void {
+  const master = world.masterControl();
+  const own = master.storeProblems.bind(master);
+  Object.assign(master, { storeProblems: () => [...own(), ...problems] });
 }
 
 interface Pace {
@@ -118,11 +127,8 @@ class SimulatedApis {
   private readonly world: ClusterWorld;
   private stored: unknown;
 
-  constructor(
-    { world, programOf }: Scene,
-    tls: Awaited<ReturnType<TestAuthority["issue"]>>,
-    files: ConsoleFiles,
-  ) {
+  constructor(scene: Scene, tls: Awaited<ReturnType<TestAuthority["issue"]>>, files: ConsoleFiles) {
+    const { world, programOf } = scene;
     this.world = world;
     for (const name of world.names) {
       const disk = new MemoryDisk(systemClock);
@@ -137,6 +143,7 @@ class SimulatedApis {
         log: silentLog,
         output: new SimulatedOutput(world.machine(name), programOf),
         history: simulatedPast(world),
+        logSearch: pastLogs(scene),
         exec: this.execOn(name),
         console: (api) =>
           Promise.resolve(createConsole(api, { clock: systemClock, disk, files: () => files })),

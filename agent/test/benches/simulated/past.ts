@@ -29,7 +29,10 @@ export function simulatedPast(world: ClusterWorld): History {
   const { clock } = world;
   const ask = (node: string, _call: string, question: UsageQuestion) => {
     if (question.kind === "node" && question.name !== node) return Promise.resolve({ series: [] });
-    const tasks = world.machine(node).engine.all();
+    const tasks = world
+      .machine(node)
+      .engine.all()
+      .filter(({ state }) => state === "running");
     const rows = rowsOf(
       tasks.map(({ spec }) => spec),
       question,

@@ -1,16 +1,32 @@
 import { guardedMaster } from "../../../src/api/access/guarded-master";
 import { wholeAccess } from "../../../src/api/access/access";
-import { serviceSchema, toServiceSpec, type ServiceInput } from "../../../src/contract/index";
+import {
+  serviceSchema,
+  toServiceSpec,
+  type RaisedProblem,
+  type ServiceInput,
+} from "../../../src/contract/index";
 import { servicesFramework } from "../../../src/frameworks/services/services";
 import type { NodeOptions } from "../../../src/runtime/options";
 import type { MasterControl } from "../../../src/ports/control";
+import type { LogGap } from "../../../src/ports/log-search";
 import type { ClusterWorld } from "../../simulation/cluster-world";
 import type { ProgramOf } from "./programs";
+
+/** What a scene adds to the past output of its programs. */
+export interface LoggedPast {
+  /** By service: what one of its instances wrote six hours ago. */
+  readonly incidents: Readonly<Record<string, readonly string[]>>;
+  readonly gaps: readonly LogGap[];
+}
 
 /** A simulated cluster with a past. */
 export interface Scene {
   readonly world: ClusterWorld;
   readonly programOf: ProgramOf;
+  readonly logged?: LoggedPast;
+  /** Problems whose causes the simulation lacks, such as requests. */
+  readonly problems?: readonly RaisedProblem[];
   /** Starts the agents, and plays what has happened up to the calendar time `nowMs`. */
   play(nowMs: number): Promise<void>;
 }
