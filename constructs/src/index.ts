@@ -32,7 +32,13 @@ export type {
   TrustedProxy,
 } from "./listener";
 export { LoadBalancer } from "./load-balancer";
-export type { DomainBalancerProps, Https, LoadBalancerProps, Stats } from "./load-balancer";
+export type {
+  DomainBalancerProps,
+  ErrorAlert,
+  Https,
+  LoadBalancerProps,
+  Stats,
+} from "./load-balancer";
 export type { Encryption, Firewall, Network } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";

@@ -507,6 +507,9 @@ describe("whatever Terraform knows only later", () => {
       maxHeaderBytes: 16_384,
       retries: 1,
       repeatRequests: false,
+      accessLog: true,
+      requestFigures: true,
+      errorAlert: { percent: 1, minErrors: 1 },
       stats: { port: 81, login: { user: "u", password: "p" } },
       constraints: [Constraint.unique("rack")],
     };

@@ -49,6 +49,14 @@ export interface Https {
   readonly httpPort?: number;
 }
 
+/** When the failed requests of a service are a problem. */
+export interface ErrorAlert {
+  /** The share of its requests that must fail, in percent. @default 2 */
+  readonly percent?: number;
+  /** Fewer failed requests than this in five minutes are no problem. @default 10 */
+  readonly minErrors?: number;
+}
+
 /** Limits on connections and requests. */
 interface Limits {
   /** For connecting to an instance. @default 2000 */
@@ -91,6 +99,20 @@ export interface LoadBalancerProps extends Limits {
    * @default false
    */
   readonly servesDomains?: boolean;
+  /** Logs all HTTP requests, with the clients' addresses. @default only failed requests are logged */
+  readonly accessLog?: boolean | Late;
+  /**
+   * Counts each service's HTTP requests, errors and response times, for `covey top`, the console and
+   * Prometheus.
+   * @default true with `errorAlert` or `accessLog`
+   */
+  readonly requestFigures?: boolean | Late;
+  /**
+   * Raises a standing problem, and so an alert, for a service whose requests keep failing with
+   * status 500 or above.
+   * @default false
+   */
+  readonly errorAlert?: boolean | ErrorAlert;
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
   /**
@@ -249,12 +271,14 @@ export class LoadBalancer extends Construct {
 type ResourceConfig = ConstructorParameters<typeof LoadBalancerResource>[2];
 
 function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
-  const { memory, stats, https, constraints = [] } = config;
+  const { memory, stats, https, errorAlert, constraints = [] } = config;
   return {
     ...given(config, "cpus", "address", "check", "drainMs"),
     ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
     ...given(config, "retries", "repeatRequests", "servesDomains"),
+    ...given(config, "accessLog", "requestFigures"),
+    ...(errorAlert && { errorAlert: errorAlert === true ? {} : errorAlert }),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),
     ...(https && { https: https as LoadBalancerHttps }),
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),

@@ -12,7 +12,7 @@ import type { Balancing } from "../../provider/src/resources/load-balancer/balan
 import { attempt } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { selfSigned } from "../../scripts/self-signed";
-import { waitFor } from "../../scripts/wait";
+import { waitFor, waitToPass } from "../../scripts/wait";
 import { LoneBalancer } from "./lone-balancer";
 import { ask, Traffic } from "./traffic";
 
@@ -76,6 +76,7 @@ const balancing: Balancing = {
 const holding = new EventEmitter();
 const serve: RequestListener = ({ url, headers, socket }, answer) => {
   if (url === "/hold") holding.emit("held", answer);
+  else if (url === "/fail") answer.writeHead(500).end();
   else if (url === "/protocol") answer.end(`used ${String(headers["x-forwarded-proto"])}.`);
   else
     answer.end(
@@ -171,6 +172,18 @@ describe("domains", () => {
     expect(headers["set-cookie"]).toEqual([expect.stringMatching(/^covey-routes=\w+/)]);
     await give();
     expect(instance.problem).toContain("HAProxy refuses the certificate of broken.test");
+  });
+
+  it("have their service in the log of failed requests, also one without an instance", async () => {
+    await give({ ...route("blog", "idle.many.test"), servers: [] });
+    for (const host of ["shop.test", "idle.many.test"]) await ask(at(host, "/fail"));
+    await waitToPass("the log", 30_000, async () => {
+      expect((await balancer.log()).match(/service=\S+ status=\d+/g)).toEqual([
+        "service=shop status=500",
+        "service=blog status=503",
+      ]);
+    });
+    await give();
   });
 
   it("show no app's certificate to a stranger, and are not served on other listeners", async () => {

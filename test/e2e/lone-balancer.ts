@@ -13,6 +13,7 @@ import { usersConfig } from "../../provider/src/resources/load-balancer/guards";
 import { haproxyConfig } from "../../provider/src/resources/load-balancer/haproxy-config";
 import { haproxyProgram } from "../../provider/src/resources/load-balancer/haproxy-program";
 import { ownCertificateSecret } from "../../provider/src/resources/load-balancer/own-certificates";
+import { requestLogVariables } from "../../provider/src/resources/load-balancer/request-log";
 import { attempt, run } from "../../scripts/command";
 import { waitFor } from "../../scripts/wait";
 import { ask } from "./traffic";
@@ -77,6 +78,15 @@ export class LoneBalancer {
     });
   }
 
+  log(): Promise<string> {
+    return run("docker", ["logs", this.#container ?? ""]);
+  }
+
+  /** HAProxy stops listening, and ends after its open requests. */
+  async stopSoftly(): Promise<void> {
+    await run("docker", ["kill", "--signal", "USR1", this.#container ?? ""]);
+  }
+
   async remove(): Promise<void> {
     if (this.#container) await run("docker", ["rm", "--force", this.#container]);
     this.#names.close();
@@ -93,6 +103,7 @@ export class LoneBalancer {
       COVEY_SERVICE: balancing.name,
       COVEY_TASK_ID: `${balancing.name}.1.a`,
       COVEY_STATUS_TOKEN: "token",
+      ...requestLogVariables(balancing),
     };
     return [
       ...["run", "--detach", "--network", "host", "--dns", address, "--user", "0"],

@@ -24,6 +24,7 @@ export { clusterNetwork, isolations, networkRange } from "../model/node/cluster-
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
 export { type Claim, claimsOf, clashes, domainProblems, type DomainView } from "./domain";
+export { boundsMs, recent, reportsVariable, usualErrorAlert } from "../model/requests";
 export { routeNames } from "../model/routes";
 export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";

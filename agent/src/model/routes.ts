@@ -65,6 +65,15 @@ export function serverName(service: string, server: string): string {
   return `${service}:${server}`;
 }
 
+/** The entry of a domain in HAProxy's map. The request log needs the service if it has no server. */
+export function targetOf(service: string, backend: string = routeNames.noInstance): string {
+  return `${backend}/${service}`;
+}
+
+export function backendOfTarget(target: string): string {
+  return target.replace(/\/.*/, "");
+}
+
 /** undefined: the server belongs to no route. */
 export function serviceOfServer(name: string): string | undefined {
   return /^([^:]+):/.exec(name)?.[1];

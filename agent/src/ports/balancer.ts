@@ -1,3 +1,5 @@
+import type { RequestReport } from "../model/requests";
+
 /** HAProxy in one instance of a load balancer on this node. Calls go one at a time. */
 export interface BalancerLine {
   /**
@@ -12,3 +14,13 @@ export interface BalancerLine {
 }
 
 export type OpenBalancerLine = (taskId: string) => BalancerLine;
+
+/**
+ * The requests that an instance of a load balancer has not reported yet, about once a second while it
+ * has any. Ends after the last report of an instance that stops. Throws if the container cannot be
+ * reached.
+ */
+export type FollowReports = (
+  taskId: string,
+  signal: AbortSignal,
+) => AsyncIterable<readonly RequestReport[]>;

@@ -23,7 +23,7 @@ export class MemoryHaproxy implements BalancerLine {
 
   /** The names of the servers that get the domain's requests. undefined: it has no route. */
   serversOf(domain: string): string[] | undefined {
-    const backend = this.hosts.get(domain);
+    const backend = this.hosts.get(domain)?.split("/")[0];
     const enabled = [...this.servers].flatMap(([key, isEnabled]) => (isEnabled ? key : []));
     const all = enabled.map((key) => key.split("/"));
     return backend === undefined

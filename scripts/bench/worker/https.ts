@@ -9,7 +9,7 @@ import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
 import { readRequests } from "./wrk";
 
-const ports = { ours: 8443, plain: 8444, web: 29_100 };
+const ports = { ours: 8443, plain: 8444, counting: 8445, web: 29_100 };
 const seconds = 1;
 const lossGoalPercent = 5;
 const runHaproxy = 'echo "$PEM" > c.pem; echo "$CONFIG" > c.cfg; exec haproxy -db -f c.cfg';
@@ -33,6 +33,9 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
       directory_ca: null,
     };
     await node.run(balancerService(ports.ours, { https, cpus: 1 }));
+    const counting = { ...https, port: ports.counting, http_port: 8081 };
+    const more = { name: "counting", https: counting, cpus: 1, request_figures: true };
+    await node.run(balancerService(ports.counting, more));
     const env = {
       ...process.env,
       PEM: own.certificate + own.key,
@@ -48,6 +51,7 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
       );
       return [
         ...(await compare(node, rounds, "requests", requestsPerSecond)),
+        await costOfFigures(node, rounds),
         ...(await compare(node, rounds, "new handshakes", handshakesPerSecond)),
       ];
     } finally {
@@ -103,23 +107,17 @@ listen front
   retry-on conn-failure empty-response
   http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }
   http-request set-header x-forwarded-proto https
+  http-request set-header x-request-id %[uuid]
   server web ${address}:${ports.web} check`;
 }
 
 async function compare(
-  { address, signal }: OneAgent,
+  node: OneAgent,
   rounds: number,
   what: string,
   rateAt: (endpoint: string) => Promise<number>,
 ): Promise<Figure[]> {
-  const rates = { ours: [] as number[], plain: [] as number[] };
-  const turns = ["ours", "plain"] as const;
-  for (let round = 0; round < rounds; round++)
-    for (const who of round % 2 === 0 ? turns : turns.toReversed()) {
-      signal.throwIfAborted();
-      rates[who].push(await rateAt(`${address}:${ports[who]}`));
-    }
-  const losses = rates.ours.map((ours, round) => 100 * (1 - ours / (rates.plain[round] ?? NaN)));
+  const { losses, ...rates } = await inTurns(node, rounds, [ports.ours, ports.plain], rateAt);
   const peer = { name: "plain HAProxy", samples: rates.plain };
   return [
     { name: `${what} a second`, unit: "", samples: rates.ours, peer },
@@ -130,6 +128,28 @@ async function compare(
       goal: lossGoalPercent,
     },
   ];
+}
+
+async function costOfFigures(node: OneAgent, rounds: number): Promise<Figure> {
+  const { losses } = await inTurns(node, rounds, [ports.counting, ports.ours], requestsPerSecond);
+  return { name: "requests: fewer with requestFigures", unit: "%", samples: losses };
+}
+
+async function inTurns(
+  { address, signal }: OneAgent,
+  rounds: number,
+  [ours, plain]: readonly [number, number],
+  rateAt: (endpoint: string) => Promise<number>,
+): Promise<Record<"ours" | "plain" | "losses", number[]>> {
+  const rates = { ours: [] as number[], plain: [] as number[] };
+  const turns = ["ours", "plain"] as const;
+  for (let round = 0; round < rounds; round++)
+    for (const who of round % 2 === 0 ? turns : turns.toReversed()) {
+      signal.throwIfAborted();
+      rates[who].push(await rateAt(`${address}:${{ ours, plain }[who]}`));
+    }
+  const losses = rates.ours.map((rate, round) => 100 * (1 - rate / (rates.plain[round] ?? NaN)));
+  return { ...rates, losses };
 }
 
 async function requestsPerSecond(endpoint: string): Promise<number> {

@@ -1,5 +1,5 @@
 /** Lends HAProxy's spare backends to services. */
-import { domainsMost, type Route, routeNames } from "../../model/routes";
+import { backendOfTarget, domainsMost, type Route, routeNames } from "../../model/routes";
 import type { Held } from "./held";
 
 /** A few more than domains, because a removed service keeps its backend until its requests end. */
@@ -14,7 +14,7 @@ export function backendsFor(
   held: Held,
 ): ReadonlyMap<string, string | undefined> {
   const kept = new Map(held.servers.map(({ service, backend }) => [service, backend]));
-  const used = new Set([...kept.values(), ...held.hosts.values()]);
+  const used = new Set([...kept.values(), ...Array.from(held.hosts.values(), backendOfTarget)]);
   const free = allBackends.filter((backend) => !used.has(backend));
   const backendOf = ({ service, servers }: Route): string | undefined =>
     kept.get(service) ?? (servers.length > 0 ? free.shift() : routeNames.noInstance);

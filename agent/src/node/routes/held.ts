@@ -15,7 +15,7 @@ interface HeldServer {
 }
 
 export interface Held {
-  /** The backend of each domain. */
+  /** The backend and the service of each domain, as `targetOf` writes them. */
   readonly hosts: ReadonlyMap<string, string>;
   readonly servers: readonly HeldServer[];
   /** The domain of each certificate, by its id. */

@@ -1,4 +1,4 @@
-import { routeNames, serverName } from "../../model/routes";
+import { routeNames, serverName, targetOf } from "../../model/routes";
 import { allBackends, backendsFor } from "./backends";
 import { nothingHeld } from "./held";
 import { certificateFile, type Wanted } from "./steps";
@@ -18,7 +18,7 @@ export function seedOf({ table, pems, options }: Wanted): Record<string, string>
     ];
   });
   const hosts = table.routes.flatMap(({ service, domains }) =>
-    domains.map((domain) => `${domain} ${backends.get(service) ?? routeNames.noInstance}`),
+    domains.map((domain) => `${domain} ${targetOf(service, backends.get(service))}`),
   );
   const certificates = Object.entries(table.certificates);
   return {

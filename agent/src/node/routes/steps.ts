@@ -1,5 +1,5 @@
 /** The commands of HAProxy's runtime API that lead from the routes that it has to a table. */
-import { type RouteTable, routeNames, serverName } from "../../model/routes";
+import { type RouteTable, routeNames, serverName, targetOf } from "../../model/routes";
 import { backendsFor } from "./backends";
 import { certificatesFile, type Held, hostsFile } from "./held";
 
@@ -64,14 +64,11 @@ function newServers({ table, options }: Wanted, held: Held, backends: Backends):
 function newHosts({ table }: Wanted, held: Held, backends: Backends): Step[] {
   return table.routes.flatMap(({ service, domains, servers }) =>
     domains.flatMap((domain) => {
-      const [before, backend = routeNames.noInstance] = [
-        held.hosts.get(domain),
-        backends.get(service),
-      ];
+      const [before, target] = [held.hosts.get(domain), targetOf(service, backends.get(service))];
       // The domain may lead to another service whose instances the master has yet to hear of.
       const mayLack = table.isPartial && servers.length === 0 && before !== undefined;
-      if (before === backend || mayLack) return [];
-      const text = `${before === undefined ? "add" : "set"} map ${hostsFile} ${domain} ${backend}`;
+      if (before === target || mayLack) return [];
+      const text = `${before === undefined ? "add" : "set"} map ${hostsFile} ${domain} ${target}`;
       return { subject: `the domain ${domain}`, commands: [{ text, expects: silence }] };
     }),
   );

@@ -9,6 +9,10 @@ import * as cdktf from '../../engine';
 
 export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   /**
+  * Log all HTTP requests, with the clients' addresses. Default: only failed requests are logged.
+  */
+  readonly accessLog?: boolean | cdktf.IResolvable;
+  /**
   * `"node"`: listen on the node's address. `"any"`: listen on all addresses of the node.
   */
   readonly address?: string;
@@ -40,6 +44,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   * How long open connections may last when the load balancer is removed. After a change of its settings they may last for four hours.
   */
   readonly drainMs?: number;
+  /**
+  * Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: none.
+  */
+  readonly errorAlert?: LoadBalancerErrorAlert;
   /**
   * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.
   */
@@ -88,6 +96,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes others, too. Default: true.
   */
   readonly repeatRequests?: boolean | cdktf.IResolvable;
+  /**
+  * Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true with `error_alert` or `access_log`.
+  */
+  readonly requestFigures?: boolean | cdktf.IResolvable;
   /**
   * How many other instances are tried after a failed connection or a missing answer. Default: 3.
   */
@@ -287,6 +299,133 @@ export class LoadBalancerConstraintsList extends cdktf.ComplexList {
   */
   public get(index: number): LoadBalancerConstraintsOutputReference {
     return new LoadBalancerConstraintsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
+export interface LoadBalancerErrorAlert {
+  /**
+  * Fewer failed requests than this in five minutes are no problem.
+  */
+  readonly minErrors?: number;
+  /**
+  * The share of a service's requests that must fail, in percent.
+  */
+  readonly percent?: number;
+}
+
+export function loadBalancerErrorAlertToTerraform(struct?: LoadBalancerErrorAlert | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    min_errors: cdktf.numberToTerraform(struct!.minErrors),
+    percent: cdktf.numberToTerraform(struct!.percent),
+  }
+}
+
+
+export function loadBalancerErrorAlertToHclTerraform(struct?: LoadBalancerErrorAlert | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    min_errors: {
+      value: cdktf.numberToHclTerraform(struct!.minErrors),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    percent: {
+      value: cdktf.numberToHclTerraform(struct!.percent),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerErrorAlertOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerErrorAlert | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._minErrors !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minErrors = this._minErrors;
+    }
+    if (this._percent !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.percent = this._percent;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerErrorAlert | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._minErrors = undefined;
+      this._percent = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._minErrors = value.minErrors;
+      this._percent = value.percent;
+    }
+  }
+
+  // min_errors - computed: true, optional: true, required: false
+  private _minErrors?: number;
+  public get minErrors() {
+    return this.getNumberAttribute('min_errors');
+  }
+  public set minErrors(value: number) {
+    this._minErrors = value;
+  }
+  public resetMinErrors() {
+    this._minErrors = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minErrorsInput() {
+    return this._minErrors;
+  }
+
+  // percent - computed: true, optional: true, required: false
+  private _percent?: number;
+  public get percent() {
+    return this.getNumberAttribute('percent');
+  }
+  public set percent(value: number) {
+    this._percent = value;
+  }
+  public resetPercent() {
+    this._percent = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get percentInput() {
+    return this._percent;
   }
 }
 export interface LoadBalancerHttpsCertificates {
@@ -2417,6 +2556,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       connection: config.connection,
       forEach: config.forEach
     });
+    this._accessLog = config.accessLog;
     this._address = config.address;
     this._check = config.check;
     this._clientTimeoutMs = config.clientTimeoutMs;
@@ -2425,6 +2565,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._constraints.internalValue = config.constraints;
     this._cpus = config.cpus;
     this._drainMs = config.drainMs;
+    this._errorAlert.internalValue = config.errorAlert;
     this._everywhere = config.everywhere;
     this._https.internalValue = config.https;
     this._image = config.image;
@@ -2437,6 +2578,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._memoryMib = config.memoryMib;
     this._name = config.name;
     this._repeatRequests = config.repeatRequests;
+    this._requestFigures = config.requestFigures;
     this._retries = config.retries;
     this._serverTimeoutMs = config.serverTimeoutMs;
     this._servesDomains = config.servesDomains;
@@ -2448,6 +2590,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // ==========
   // ATTRIBUTES
   // ==========
+
+  // access_log - computed: false, optional: true, required: false
+  private _accessLog?: boolean | cdktf.IResolvable;
+  public get accessLog() {
+    return this.getBooleanAttribute('access_log');
+  }
+  public set accessLog(value: boolean | cdktf.IResolvable) {
+    this._accessLog = value;
+  }
+  public resetAccessLog() {
+    this._accessLog = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get accessLogInput() {
+    return this._accessLog;
+  }
 
   // address - computed: true, optional: true, required: false
   private _address?: string;
@@ -2572,6 +2730,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get drainMsInput() {
     return this._drainMs;
+  }
+
+  // error_alert - computed: false, optional: true, required: false
+  private _errorAlert = new LoadBalancerErrorAlertOutputReference(this, "error_alert");
+  public get errorAlert() {
+    return this._errorAlert;
+  }
+  public putErrorAlert(value: LoadBalancerErrorAlert) {
+    this._errorAlert.internalValue = value;
+  }
+  public resetErrorAlert() {
+    this._errorAlert.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get errorAlertInput() {
+    return this._errorAlert.internalValue;
   }
 
   // everywhere - computed: false, optional: true, required: false
@@ -2775,6 +2949,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._repeatRequests;
   }
 
+  // request_figures - computed: false, optional: true, required: false
+  private _requestFigures?: boolean | cdktf.IResolvable;
+  public get requestFigures() {
+    return this.getBooleanAttribute('request_figures');
+  }
+  public set requestFigures(value: boolean | cdktf.IResolvable) {
+    this._requestFigures = value;
+  }
+  public resetRequestFigures() {
+    this._requestFigures = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get requestFiguresInput() {
+    return this._requestFigures;
+  }
+
   // retries - computed: false, optional: true, required: false
   private _retries?: number;
   public get retries() {
@@ -2882,6 +3072,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
 
   protected synthesizeAttributes(): { [name: string]: any } {
     return {
+      access_log: cdktf.booleanToTerraform(this._accessLog),
       address: cdktf.stringToTerraform(this._address),
       check: cdktf.booleanToTerraform(this._check),
       client_timeout_ms: cdktf.numberToTerraform(this._clientTimeoutMs),
@@ -2890,6 +3081,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       constraints: cdktf.listMapper(loadBalancerConstraintsToTerraform, false)(this._constraints.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
       drain_ms: cdktf.numberToTerraform(this._drainMs),
+      error_alert: loadBalancerErrorAlertToTerraform(this._errorAlert.internalValue),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       https: loadBalancerHttpsToTerraform(this._https.internalValue),
       image: cdktf.stringToTerraform(this._image),
@@ -2902,6 +3094,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
       repeat_requests: cdktf.booleanToTerraform(this._repeatRequests),
+      request_figures: cdktf.booleanToTerraform(this._requestFigures),
       retries: cdktf.numberToTerraform(this._retries),
       server_timeout_ms: cdktf.numberToTerraform(this._serverTimeoutMs),
       serves_domains: cdktf.booleanToTerraform(this._servesDomains),
@@ -2913,6 +3106,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
 
   protected synthesizeHclAttributes(): { [name: string]: any } {
     const attrs = {
+      access_log: {
+        value: cdktf.booleanToHclTerraform(this._accessLog),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
       address: {
         value: cdktf.stringToHclTerraform(this._address),
         isBlock: false,
@@ -2960,6 +3159,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      error_alert: {
+        value: loadBalancerErrorAlertToHclTerraform(this._errorAlert.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "LoadBalancerErrorAlert",
       },
       everywhere: {
         value: cdktf.booleanToHclTerraform(this._everywhere),
@@ -3029,6 +3234,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
       },
       repeat_requests: {
         value: cdktf.booleanToHclTerraform(this._repeatRequests),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
+      request_figures: {
+        value: cdktf.booleanToHclTerraform(this._requestFigures),
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",

@@ -15,6 +15,7 @@ import { haproxyProgram } from "./haproxy-program";
 import { keptText, readKept } from "./kept-attributes";
 import { ownCertificateSecret, readOwnCertificate } from "./own-certificates";
 import { portsOf } from "./ports";
+import { requestLogVariables } from "./request-log";
 import { statusTokenOf } from "./status-token";
 import type { LoadBalancerModel } from "./schema";
 
@@ -57,6 +58,7 @@ export function asService(
   statusToken = statusTokenOf(model.cluster, model.name),
 ): ServiceModel {
   const { stats, name, cluster, image, instances, everywhere, cpus, memory_mib, timeouts } = model;
+  const balancing = asDeployed(model, model.haproxy_config);
   return {
     ...emptyService,
     id: model.id,
@@ -75,13 +77,14 @@ export function asService(
     shared_ports: portsOf(model),
     env: {
       [variables.attributes]: keptText(model),
-      ...configParts(haproxyConfig(model)),
+      ...configParts(haproxyConfig(balancing)),
       [variables.drainMs]: String(model.drain_ms),
       ...(stats === null || stats.password === null
         ? {}
         : { [variables.password]: stats.password }),
       [variables.statusToken]: statusToken,
       ...routeVariables(model),
+      ...requestLogVariables(balancing),
     },
     secrets: secretsOf(model),
     certificate: certificateOf(model),
@@ -92,7 +95,7 @@ export function asService(
     kill_grace_ms: lingersForMs + model.drain_ms,
     container: {
       ...noContainerOptions,
-      entrypoint: ["sh", "-c", haproxyProgram(model)],
+      entrypoint: ["sh", "-c", haproxyProgram(balancing)],
       // Needed for ports below 1024 and for the hand-over directory; HAProxy then drops its other
       // rights.
       user: "0",
@@ -122,8 +125,22 @@ export function fromService(
     version: view.version,
     healthy: view.healthy,
   };
-  const config = isOurs(view, model) ? haproxyConfig(model) : null;
-  return { ...model, haproxy_config: config };
+  const logs = variables.requestLog in spec.env;
+  const read = { ...model, haproxy_config: haproxyConfig(logs ? model : withoutLog(model)) };
+  return isOurs(view, read) ? read : { ...model, haproxy_config: null };
+}
+
+/**
+ * Releases up to 0.4.0 logged no requests, and the log would replace all instances. So a load
+ * balancer stays without it until its program asks for it, or its configuration changes anyway.
+ */
+export function asDeployed(model: LoadBalancerModel, config: string | null | undefined): Balancing {
+  if (model.access_log || model.request_figures || model.error_alert) return model;
+  return config === haproxyConfig(withoutLog(model)) ? withoutLog(model) : model;
+}
+
+function withoutLog(balancing: Balancing): Balancing {
+  return { ...balancing, lacksRequestLog: true };
 }
 
 /**

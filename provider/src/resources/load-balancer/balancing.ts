@@ -21,6 +21,11 @@ export interface Balancing {
   readonly stats: Stats | null;
   readonly https?: Https | null;
   readonly serves_domains?: boolean | null;
+  readonly access_log?: boolean | null;
+  readonly request_figures?: boolean | null;
+  readonly error_alert?: object | null;
+  /** No attribute: an earlier release has deployed it (`asDeployed`). */
+  readonly lacksRequestLog?: boolean;
 }
 
 export interface Https {
@@ -84,6 +89,8 @@ export const lingersForMs = 4 * 3_600_000;
 export const variables = {
   config: "HAPROXY_CONFIG",
   drainMs: "HAPROXY_DRAIN_MS",
+  /** The program of the request log, which is too long for a word of the entrypoint. */
+  requestLog: "HAPROXY_REQUEST_LOG",
   password: "STATS_PASSWORD",
   statusToken: balancerStatus.tokenVariable,
   /** Set by the instance's program, from the secrets that the cluster has added. */

@@ -28,6 +28,15 @@ describe("what a load balancer cannot be", () => {
     expect(refusals(listener({ rules }), listener({ port: 81, mode: "tcp" }))).toEqual([]);
   });
 
+  it("refuses an alert that could never be raised", () => {
+    const usual = { listeners: [listener()], stats: null, constraints: null, error_alert: {} };
+    expect(contradictions(usual)).toEqual([]);
+    for (const wrong of [{ request_figures: false }, { listeners: [listener({ mode: "tcp" })] }]) {
+      expect(contradictions({ ...usual, ...wrong })).toMatchObject([{ path: ["error_alert"] }]);
+      expect(contradictions({ ...usual, ...wrong, error_alert: null })).toEqual([]);
+    }
+  });
+
   it.each([
     [
       "listens twice on a port",

@@ -2,6 +2,7 @@ import type { Path } from "../../plugin";
 import type { Balancing, Https, Listener, Rule } from "./balancing";
 import { domainListeners } from "./domains";
 import { readOwnCertificate } from "./own-certificates";
+import { logsRequests } from "./request-log";
 
 export interface Contradiction {
   readonly path: Path;
@@ -9,7 +10,10 @@ export interface Contradiction {
   readonly detail: string;
 }
 
-interface Judged extends Pick<Balancing, "listeners" | "stats" | "https" | "serves_domains"> {
+interface Judged extends Pick<
+  Balancing,
+  "listeners" | "stats" | "https" | "serves_domains" | "request_figures" | "error_alert"
+> {
   readonly constraints: readonly { readonly attribute: string; readonly operator: string }[] | null;
 }
 
@@ -31,6 +35,7 @@ export function contradictions(judged: Judged): readonly Contradiction[] {
       ? [...ofHttpsPorts(https, { listeners, stats }), ...ofCertificates(https, servesDomains)]
       : withoutHttps(listeners)),
     ...(servesDomains && serving.length === 0 ? [withoutDomainListener(https)] : []),
+    ...ofErrorAlert(judged),
     ...ofStats(stats),
     ...ofConstraints(constraints),
   ];
@@ -40,6 +45,15 @@ function withoutDomainListener(https: Judged["https"]): Contradiction {
   const where = https ? ` on port ${https.port}` : "";
   const detail = `serves_domains is true, but no listener can serve them: add one with the mode "http"${where}.`;
   return { path: ["serves_domains"], summary: "Domains without a listener", detail };
+}
+
+function ofErrorAlert(judged: Judged): Contradiction[] {
+  if (!judged.error_alert || (logsRequests(judged) && judged.request_figures !== false)) return [];
+  const detail =
+    judged.request_figures === false
+      ? "error_alert needs request figures, but request_figures is false: remove one of the two."
+      : 'error_alert watches HTTP requests, but all listeners have the mode "tcp": remove error_alert.';
+  return [{ path: ["error_alert"], summary: "Alert without request figures", detail }];
 }
 
 function ofConstraints(constraints: Judged["constraints"]): Contradiction[] {

@@ -31,7 +31,8 @@ export const lookUpLines = [
   `  acl ${isRouted} var(txn.route) -m found`,
 ];
 
-export const routedLine = `  use_backend %[var(txn.route)] if ${isRouted}`;
+/** A route is `BACKEND/SERVICE`. */
+export const routedLine = `  use_backend %[var(txn.route),field(1,/)] if ${isRouted}`;
 
 export const certificatesOption = `crt-list ${folder}/${certificates}`;
 

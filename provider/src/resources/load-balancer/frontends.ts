@@ -8,6 +8,7 @@ import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
 import { protocolLines, trustLines, usedHttps } from "./trust-proxy";
+import { logsRequests, requestLogLines } from "./request-log";
 import { matchLines, routeLines } from "./rules";
 import { frontendStreamLines } from "./streams";
 import { challengeLine, redirectLine, tlsSection, withCertificate } from "./tls";
@@ -74,7 +75,7 @@ function frontendSection(balancing: Balancing, frontend: Frontend, host: string)
   const bind = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
   const serving = servingLines(listener, balancing);
   const trust = trustLines(listener);
-  if (!https) return [...headLines(frontend, bind), ...trust, ...serving];
+  if (!https) return [...headLines(balancing, frontend, bind), ...trust, ...serving];
   const servesDomains = domainListeners(balancing).includes(listener);
   const first = [
     ...(isChallenged(https, frontend, servesDomains) ? [challengeLine] : []),
@@ -82,12 +83,12 @@ function frontendSection(balancing: Balancing, frontend: Frontend, host: string)
   ];
   if (kind === "tls")
     return tlsSection(https, listener, servesDomains, (options) => [
-      ...headLines(frontend, `${bind} ${options}`),
+      ...headLines(balancing, frontend, `${bind} ${options}`),
       ...first,
       ...serving,
     ]);
   const rest = kind === "plain" ? serving : redirectLines(https, frontend, balancing);
-  return [...headLines(frontend, bind), ...first, ...rest];
+  return [...headLines(balancing, frontend, bind), ...first, ...rest];
 }
 
 /** A proxy in front may redirect the authority to HTTPS, and the authority follows. */
@@ -116,22 +117,27 @@ function redirectLines(https: Https, { port, listener }: Frontend, balancing: Ba
   ]);
 }
 
-function headLines({ port, kind, listener }: Frontend, bind: string): string[] {
+function headLines(
+  balancing: Balancing,
+  { port, kind, listener }: Frontend,
+  bind: string,
+): string[] {
   const mode = kind === "redirect" ? "http" : listener.mode;
   const { accept_proxy: proxies } = listener;
+  const isLogged = mode === "http" && logsRequests(balancing);
   return [
     `frontend port-${port}`,
     `  bind ${bind}`,
     `  mode ${mode}`,
+    ...(isLogged ? [] : [`  option ${mode}log`]),
     // On a connection that waits for its next request, HAProxy answers that request before closing,
     // also while it stops.
-    ...(mode === "http"
-      ? ["  option httplog", "  option idle-close-on-response"]
-      : ["  option tcplog"]),
-    "  option dontlog-normal",
+    ...(mode === "http" ? ["  option idle-close-on-response"] : []),
+    ...(isLogged ? [] : ["  option dontlog-normal"]),
     ...(proxies
       ? [...addressLines("proxy", proxies), "  tcp-request connection expect-proxy layer4 if proxy"]
       : []),
+    ...(isLogged ? requestLogLines(balancing) : []),
   ];
 }
 

@@ -2,6 +2,7 @@ import { certificateSecrets, routeNames, secretsDirectory } from "@covey/agent/c
 import { withVariables } from "../../connection";
 import { type Balancing, usersSecret } from "./balancing";
 import scripts from "./generated.json";
+import { logsRequests } from "./request-log";
 
 const ofSecrets = {
   SECRETS: secretsDirectory,
@@ -20,9 +21,12 @@ const ofRoutes = {
  * The program is a word of the entrypoint, because agents before 0.3.0 have no `files`. Any change of
  * it replaces the instances, so a load balancer that serves no domains has no line about routes.
  */
-export function haproxyProgram({ serves_domains }: Pick<Balancing, "serves_domains">): string {
-  const whole = scripts["haproxy-program"];
-  return serves_domains
+export function haproxyProgram(
+  balancing: Pick<Balancing, "serves_domains" | "lacksRequestLog" | "listeners">,
+): string {
+  const whole =
+    (logsRequests(balancing) ? scripts["open-request-log"] : "") + scripts["haproxy-program"];
+  return balancing.serves_domains
     ? withVariables(scripts["take-routes"] + whole, { ...ofSecrets, ...ofRoutes })
     : withVariables(whole.replaceAll(/^.*routes.*\n/gim, ""), ofSecrets);
 }

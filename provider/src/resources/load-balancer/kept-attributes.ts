@@ -33,6 +33,9 @@ export const noOptions = {
   retries: null,
   repeat_requests: null,
   serves_domains: null,
+  access_log: null,
+  request_figures: null,
+  error_alert: null,
 };
 const noRuleOptions = { allow: null, users: null, rate_limit: null, http2: null };
 export const noListenerOptions = {

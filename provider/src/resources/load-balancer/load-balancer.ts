@@ -15,7 +15,7 @@ import {
 } from "../service/operations";
 import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
 import { isUnfinished } from "../service/unfinished";
-import { asService, fromService, keepingInstances } from "./as-service";
+import { asDeployed, asService, fromService, keepingInstances } from "./as-service";
 import { type Balancing, variables } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
@@ -79,9 +79,25 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
  */
 function reportContradictions(
   { diagnostics }: OperationContext,
-  { listeners, stats, constraints, https, serves_domains }: LoadBalancerPlan,
+  {
+    listeners,
+    stats,
+    constraints,
+    https,
+    serves_domains,
+    request_figures,
+    error_alert,
+  }: LoadBalancerPlan,
 ): void {
-  const judged = { listeners, stats, constraints, https, serves_domains };
+  const judged = {
+    listeners,
+    stats,
+    constraints,
+    https,
+    serves_domains,
+    request_figures,
+    error_alert,
+  };
   if (!allKnown(judged)) return;
   for (const { summary, detail, path } of contradictions(judged))
     diagnostics.error(summary, detail, path);
@@ -98,9 +114,10 @@ async function planLoadBalancer(
   const decided = { id: "", cluster: "", haproxy_config: "", version: "", healthy: 0 };
   const said = { ...planned, ...decided };
   const known = allKnown(said) ? said : undefined;
-  const config = known ? checkedConfig(known) : UNKNOWN;
+  const config = known ? checkedConfig(asDeployed(known, prior?.haproxy_config)) : UNKNOWN;
   if (known) warnOfExpiry(context, known);
-  if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
+  if (known && !isUnknown(cluster) && !isUnknown(config))
+    await warnOfRoom(context, { ...known, cluster, haproxy_config: config }, prior);
   const changes = prior === undefined || prior.haproxy_config !== config || isUnfinished(context);
   return {
     ...planned,
@@ -130,7 +147,7 @@ async function warnOfRoom(
   const next = asService(planned);
   await warnWhereNoPlace(context, next, prior && asService(prior));
   if (prior?.name !== planned.name) return;
-  if (prior.haproxy_config !== haproxyConfig(planned) || prior.image !== planned.image)
+  if (prior.haproxy_config !== planned.haproxy_config || prior.image !== planned.image)
     await warnWhereNoSuccessor(
       context,
       next,
@@ -175,7 +192,7 @@ async function settle(
   const made = {
     ...plan,
     id: declaredId(terms.access, plan.name),
-    haproxy_config: checkedConfig(plan),
+    haproxy_config: checkedConfig(asDeployed(plan, plan.haproxy_config)),
   };
   const view = await settleService(context, keepingInstances(asService(made), current), {
     ...terms,

@@ -1,3 +1,4 @@
+import { usualErrorAlert } from "@covey/agent/contract";
 import {
   attributes,
   custom,
@@ -76,6 +77,37 @@ export const loadBalancerSchema = {
       description:
         "Serve the `domains` of all services in the cluster, on the two ports of `https`, or without it on the first HTTP listener. With `https`, each gets a certificate, and you accept the authority's terms of service. Needs HAProxy 3.0.",
     }),
+    access_log: bool({
+      optional: true,
+      description:
+        "Log all HTTP requests, with the clients' addresses. Default: only failed requests are logged.",
+    }),
+    request_figures: bool({
+      optional: true,
+      description:
+        "Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true with `error_alert` or `access_log`.",
+    }),
+    error_alert: single(
+      {
+        percent: number({
+          optional: true,
+          default: usualErrorAlert.percent,
+          validators: [numberBetween(0.001, 100)],
+          description: "The share of a service's requests that must fail, in percent.",
+        }),
+        min_errors: number({
+          optional: true,
+          default: usualErrorAlert.minErrors,
+          validators: whole(1, 1_000_000),
+          description: "Fewer failed requests than this in five minutes are no problem.",
+        }),
+      },
+      {
+        optional: true,
+        description:
+          "Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: none.",
+      },
+    ),
     address: string({
       optional: true,
       default: "node",

@@ -1,0 +1,2 @@
+# shellcheck shell=sh
+exec perl -e "$(cat ./reports.pl)" "$1"
