@@ -199,8 +199,9 @@ function addTasks(
     add("ended <service>", "list a service's ended instances whose output is kept"),
     ([service = ""]) => endedQuestion(service),
   );
-  inquire(add("top [service]", "show how much CPU and memory running tasks use"), ([service]) =>
-    topQuestion(service),
+  inquire(
+    add("top [service]", "show the CPU and memory of tasks, and the requests of services"),
+    ([service]) => topQuestion(service),
   );
   registerExec(add("exec <task> <command...>", "run a command in a task's container"), world);
   registerForward(

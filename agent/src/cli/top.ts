@@ -1,4 +1,7 @@
+import type { RequestsView } from "../contract/history";
+import { ApiError } from "../contract/index";
 import type { ApiClient, CallOptions, TaskStatsView, TaskView } from "../contract/index";
+import { errorMessage } from "../model/error-message";
 import type { Question } from "./question";
 import { cell, table } from "./table";
 
@@ -12,7 +15,34 @@ interface Used {
 }
 
 export function topQuestion(service: string | undefined): Question<readonly Used[]> {
-  return { ask: (client, call) => askAll(client, service, call), show };
+  return {
+    ask: (client, call) => askAll(client, service, call),
+    show,
+    add: (_used, client, call) =>
+      client.requests(call).then((view) => showRequests(view, service), explainMissing),
+  };
+}
+
+function showRequests({ services, silent }: RequestsView, only: string | undefined): string {
+  const rows = services
+    .filter(({ service }) => only === undefined || service === only)
+    .map(({ service, perSecond, requests, errors, p50Ms, p95Ms }) => [
+      service,
+      perSecond.toFixed(2),
+      `${Number(((100 * errors) / requests).toPrecision(3))} %`,
+      `${Math.ceil(p50Ms)} ms`,
+      `${Math.ceil(p95Ms)} ms`,
+    ]);
+  if (rows.length + silent.length === 0) return "";
+  const missing = silent.length > 0 ? `, without ${silent.join(", ")}, which did not answer` : "";
+  const head = ["SERVICE", "REQUESTS/S", "ERRORS", "MEDIAN", "P95"];
+  return `\nRequests in the last minute${missing}:\n${table(head, rows)}`;
+}
+
+/** An older agent has no such figures, and a principal may have no right to them. */
+function explainMissing(error: unknown): string {
+  const isUsual = error instanceof ApiError && [403, 404].includes(error.problem.status);
+  return isUsual ? "" : `\nThe request figures are missing: ${errorMessage(error)}\n`;
 }
 
 /** A task that cannot be asked, perhaps because it is ending, does not affect the others. */

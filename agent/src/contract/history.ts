@@ -55,6 +55,17 @@ export interface RequestPoint extends RequestFigures {
   readonly atMs: number;
 }
 
+/** `GET /v1/requests` */
+export interface RequestsView {
+  /** The services that had requests in the last 60 to 75 seconds, the busiest first. */
+  readonly services: readonly (RequestFigures & {
+    readonly service: string;
+    readonly perSecond: number;
+  })[];
+  /** Living nodes that did not answer. The requests at their load balancers are missing. */
+  readonly silent: readonly string[];
+}
+
 export type UsageRange = "day" | "week";
 
 /** `GET /v1/nodes/NAME/usage` and `GET /v1/services/NAME/usage` */

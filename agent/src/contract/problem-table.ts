@@ -14,6 +14,8 @@ export interface AlertRule<Cause = string> {
   readonly rediscoveryMs: number;
   /** Whether a lost node explains the problem. `maybe`: an error may as well be news. */
   readonly ofLostNode: "always" | "maybe" | "never";
+  /** An alert cuts the message after so many characters. */
+  readonly messageMost: number;
   /** The two causes turn into each other while the trouble goes on, so they share one alert. */
   readonly sameAs?: Cause;
 }
@@ -33,6 +35,7 @@ const usualRule: AlertRule = {
   endsAfterMs: 30_000,
   rediscoveryMs: 360_000,
   ofLostNode: "never",
+  messageMost: 500,
 };
 
 const rulesOfKinds: Readonly<Record<string, Partial<AlertRule>>> = {
@@ -268,6 +271,15 @@ const rows = {
         "`covey ended NAME` lists the instances for `covey logs TASK`. The problem ends after 10 minutes without a crash, or with a new version.",
       page: "guides/services",
       alert: { sameAs: "failing" },
+    },
+    "requests-fail": {
+      meaning:
+        "Its requests keep failing with status 500 or above at a load balancer with `errorAlert`.",
+      remedy:
+        "Run the commands in the message. `covey rollback NAME` goes back to the version before.",
+      page: "reference/requests",
+      // The errors have lasted for a minute when the problem begins.
+      alert: { beginsAfterMs: 10_000, messageMost: 1200 },
     },
     "no-place": {
       meaning: "An instance cannot be scheduled on any node.",

@@ -10,7 +10,7 @@ import type * as backups from "./backup";
 import type { AuditView } from "./audit";
 import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
-import type { EndedView, UsageView } from "./history";
+import type { EndedView, RequestsView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, OneOffView, RunView } from "./job";
 import type { LogPage } from "./log-search";
@@ -184,6 +184,8 @@ export const api = {
   why: get("/v1/services/:name/why").answers<views.WhyView>(),
   /** The use of processors and memory by all instances over time, and what they reserved. */
   serviceUsage: get("/v1/services/:name/usage", usage).answers<UsageView>(),
+  /** The rate, errors and response time of each service's requests in the last minute. */
+  requests: get("/v1/requests", agent).answers<RequestsView>(),
   /** The ended instances whose last output is kept. */
   endedInstances: get("/v1/services/:name/ended", agent).answers<EndedView>(),
   /** The merged lines of the service's instances. */

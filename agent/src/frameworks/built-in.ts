@@ -8,6 +8,7 @@ import type {
   Framework,
   FrameworkHost,
 } from "../ports/framework";
+import type { AskRecentCounts } from "../ports/history";
 import type { Resolver } from "../ports/resolver";
 import type { AskSelfTest } from "../ports/self-test";
 import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
@@ -25,6 +26,7 @@ import { maintenanceFramework } from "./maintenance/commands";
 import { MaintenanceFramework } from "./maintenance/maintenance";
 import { NetworkFramework, networkFramework } from "./network/network";
 import { OwnersFramework, ownersFramework } from "./owners/owners";
+import { RequestsFramework, requestsFramework } from "./requests/requests";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
@@ -41,6 +43,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   ownersFramework,
   networkFramework,
   domainsFramework,
+  requestsFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -53,6 +56,7 @@ export interface FrameworkAdapters {
   readonly importCalls: ImportCalls;
   readonly askMember: AskMember;
   readonly askSelfTest?: AskSelfTest | undefined;
+  readonly recentCounts: AskRecentCounts;
   readonly images: ImagesWorld;
   readonly backups: BackupsWorld;
 }
@@ -115,9 +119,22 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
       [ownersFramework.name, owners],
       [domainsFramework.name, domains],
+      [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);
   };
+}
+
+function requestsOn(
+  host: FrameworkHost,
+  { recentCounts }: FrameworkAdapters,
+  services: ServicesFramework,
+): RequestsFramework {
+  return new RequestsFramework(host, {
+    recentCounts,
+    readyOn: (name) => services.readyOn(name),
+    versionsOf: (name) => services.commands.serviceHistory(name),
+  });
 }
 
 function volumesOn(

@@ -2,15 +2,20 @@
 import type {
   EndedInstance,
   EndedView,
+  RequestFigures,
+  RequestPoint,
+  RequestsView,
   UsageFigures,
   UsagePoint,
   UsageRange,
   UsageView,
 } from "../contract/history";
+import type { FailedRequest, Tally } from "../model/requests";
 import type { Timer } from "./clock";
 import type { OutputLine, OutputQuery } from "./task-output";
 
 export type { EndedInstance, EndedView, UsageFigures, UsagePoint, UsageRange, UsageView };
+export type { RequestFigures, RequestPoint, RequestsView };
 
 export const dayMs = 86_400_000;
 export const weekMs = 7 * dayMs;
@@ -34,6 +39,36 @@ export interface UsageSeries {
   readonly points: readonly (UsagePoint & { readonly samples: number })[];
 }
 
+/** The requests to a service at one node's load balancers. */
+export interface RequestSeries {
+  readonly node: string;
+  readonly steps: readonly (Tally & { readonly atMs: number })[];
+}
+
+/** The last five minutes of a service at one load balancer on one node. */
+export interface RecentCounts {
+  readonly balancer: string;
+  readonly service: string;
+  /** One number for each slot, the newest first. */
+  readonly requests: readonly number[];
+  readonly errors: readonly number[];
+  readonly failures: readonly FailedRequest[];
+  readonly minute: Tally;
+  readonly perSecond: number;
+}
+
+/** Leaves out the nodes that do not answer. */
+export type AskRecentCounts = (nodes: readonly string[]) => Promise<readonly RecentCounts[]>;
+
+/** A service's share of one node. Counters begin with the agent. undefined: it was not measured. */
+export interface ServiceTotals {
+  readonly service: string;
+  readonly cpuMs: number | undefined;
+  readonly memMiB: number | undefined;
+  readonly restarts: number | undefined;
+  readonly requests: Tally | undefined;
+}
+
 /** The calls between agents. They travel as JSON, so fields may be added but not changed. */
 export interface HistoryCalls {
   keepOutput: [InstanceCopy, object];
@@ -44,7 +79,12 @@ export interface HistoryCalls {
   readOutput: [{ readonly task: string }, { readonly copy?: InstanceCopy | undefined }];
   /** Takes the caller's rows, and answers with the time of the last one that is kept. */
   keepUsage: [{ readonly rows: readonly string[] }, { readonly lastMs: number }];
-  readUsage: [UsageQuestion, { readonly series: readonly UsageSeries[] }];
+  readUsage: [
+    UsageQuestion,
+    { readonly series: readonly UsageSeries[]; readonly requests?: readonly RequestSeries[] },
+  ];
+  keepRequests: HistoryCalls["keepUsage"];
+  recentRequests: [object, { readonly counts: readonly RecentCounts[] }];
 }
 
 export type HistoryCall = keyof HistoryCalls;
@@ -69,6 +109,7 @@ export interface History {
   /** undefined: no node that answers has a copy. */
   lines(task: string, query: OutputQuery): Promise<readonly OutputLine[] | undefined>;
   usage(subject: UsageSubject, range: UsageRange): Promise<UsageView>;
+  requests(): Promise<RequestsView>;
 }
 
 /** Methods throw ContainerError. */

@@ -2,7 +2,7 @@
 export interface MetricDefinition {
   /** Follows Prometheus' rules: the unit comes last, followed by `total` for counters. */
   readonly name: string;
-  readonly kind: "gauge" | "counter";
+  readonly kind: "gauge" | "counter" | "histogram";
   readonly labels: readonly string[];
   readonly help: string;
 }
@@ -12,7 +12,12 @@ export interface Sample {
   readonly name: string;
   /** Exactly the labels of the definition. */
   readonly labels: Readonly<Record<string, string>>;
+  /** For a histogram: the number of its observations. */
   readonly value: number;
+  readonly histogram?: {
+    readonly sum: number;
+    readonly buckets: readonly (readonly [bound: number, countUpToIt: number])[];
+  };
 }
 
 /** An answer of the HTTP API. */

@@ -1,3 +1,5 @@
+import { PassThrough } from "node:stream";
+import type { RequestReport } from "../../src/model/requests";
 import type { TaskRecord, TaskSpec, TaskState } from "../../src/model/task/task";
 import { NodeHistory } from "../../src/node/history/node-history";
 import type { ContainerLog, History, MeterReading } from "../../src/ports/history";
@@ -13,6 +15,8 @@ class Container implements ContainerLog {
   startedAtMs: number;
   endedAtMs: number | undefined;
   memMiB = 40;
+  /** The reports of a load balancer, for the last agent that has followed them. */
+  reports: PassThrough | undefined;
   private readonly lines: OutputLine[] = [];
   private grown: (() => void) | undefined;
 
@@ -38,13 +42,17 @@ class Container implements ContainerLog {
     return { cancel: () => (this.grown = undefined) };
   }
 
+  follow(): AsyncIterable<readonly RequestReport[]> {
+    return (this.reports = new PassThrough({ objectMode: true }));
+  }
+
   reading(): MeterReading {
     return { cpuMs: (this.clock.wallMs() - this.startedAtMs) / 4, memMiB: this.memMiB };
   }
 }
 
 class Machine {
-  readonly shelves: { readonly output: MemoryShelf; readonly usage: MemoryShelf };
+  readonly shelves: Readonly<Record<"output" | "usage" | "requests", MemoryShelf>>;
   /** undefined: it is dead. */
   agent: NodeHistory | undefined;
   version = "0.3.0";
@@ -60,7 +68,8 @@ class Machine {
     readonly name: string,
     private readonly bench: HistoryBench,
   ) {
-    this.shelves = { output: new MemoryShelf(bench.clock), usage: new MemoryShelf(bench.clock) };
+    const shelf = () => new MemoryShelf(bench.clock);
+    this.shelves = { output: shelf(), usage: shelf(), requests: shelf() };
   }
 
   start(): void {
@@ -76,6 +85,7 @@ class Machine {
         containers: () =>
           Promise.resolve(new Map([...this.containers].map(([id, one]) => [id, one.reading()]))),
       },
+      followReports: (id) => this.containers.get(id)?.follow() ?? new PassThrough().end(),
       openLog: (id) => Promise.resolve(this.containers.get(id)),
       ask: async (node, call, request) => {
         const other = all.find(({ name }) => name === node);

@@ -461,6 +461,7 @@ export class FakeControl
       ["jobs", this.jobs],
       ["network", { problems: () => [] }],
       ["domains", { problems: () => [] }],
+      ["requests", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;
   }

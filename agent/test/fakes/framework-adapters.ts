@@ -24,6 +24,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   orderVolume: absent,
   importCalls: { offer: absent, send: absent },
   askMember: absent,
+  recentCounts: absent,
   backups: new MemoryBackups().worldOf(""),
   images: {
     orderBlobs: absent,

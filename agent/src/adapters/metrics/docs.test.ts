@@ -16,6 +16,8 @@ import {
   masterSamples,
   mesosSnapshot,
   metricDefinitions,
+  serviceMetrics,
+  serviceSamples,
 } from "../../api/metrics/index";
 import { problemMetric, problemSamples } from "../../master/problems/metrics";
 import { createMetrics } from "./metrics";
@@ -36,6 +38,15 @@ control.nodeViews = [{ ...sampleNode("n1"), status: "dead" }];
 const samples = [
   ...[...problemSamples(control.control(), [])].filter((sample) => sample !== undefined),
   ...agentSamples(sampleAgentFigures()),
+  ...serviceSamples([
+    {
+      service: "shop",
+      cpuMs: 0,
+      memMiB: 1,
+      restarts: 0,
+      requests: { errors: 0, totalMs: 1, buckets: [1] },
+    },
+  ]),
   ...masterSamples(sampleMasterFigures()),
   ...certificateMetrics.samples({
     certificateProblems: () => [],
@@ -57,6 +68,7 @@ async function exposed(): Promise<string> {
   const metrics = createMetrics({
     definitions: [
       ...metricDefinitions,
+      ...serviceMetrics,
       problemMetric,
       ...certificateMetrics.definitions,
       ...backupMetrics.definitions,

@@ -11,6 +11,8 @@ export interface MetricsOptions {
    * stay. undefined: the source is still at work, and the scrape may pause.
    */
   readonly sources: readonly (() => Iterable<Sample | undefined>)[];
+  /** As `sources`, for one that must measure first. It never rejects. */
+  readonly measure?: () => Promise<Iterable<Sample>>;
   readonly log: Log;
 }
 
@@ -36,7 +38,9 @@ export function createMetrics(options: MetricsOptions): Metrics {
       api.durations.observe({ method, route }, seconds);
     },
     exposition: async () => {
-      const own = await inSlices(systemClock, scrape(options));
+      const measured = (await options.measure?.()) ?? [];
+      const sources = [...options.sources, () => measured];
+      const own = await inSlices(systemClock, scrape({ ...options, sources }));
       const text = `${own}\n${await textOf(lasting, options.log)}`;
       return { contentType: lasting.contentType, text };
     },
@@ -64,7 +68,7 @@ function apiMetrics(registry: Registry) {
 /** Prometheus' text format. With prom-client, the series of 10,000 jobs take several times as long. */
 function* scrape({ definitions, sources, log }: MetricsOptions): Steps<string> {
   const metrics = new Map(definitions.map((one) => [one.name, { ...one, series: "" }]));
-  const add = ({ name, labels, value }: Sample): void => {
+  const add = ({ name, labels, value, histogram }: Sample): void => {
     const metric = metrics.get(name);
     if (metric?.labels.length !== Object.keys(labels).length)
       throw new Error(`${name} is not defined, or has other labels`);
@@ -72,7 +76,12 @@ function* scrape({ definitions, sources, log }: MetricsOptions): Steps<string> {
     let said = "";
     for (const label of metric.labels)
       said += `${said === "" ? "{" : ","}${label}="${escaped(labels[label])}"`;
-    metric.series += `${name}${said === "" ? "" : `${said}}`} ${value}\n`;
+    const all = said === "" ? "" : `${said}}`;
+    metric.series += `${name}${histogram ? "_count" : ""}${all} ${value}\n`;
+    if (!histogram) return;
+    metric.series += `${name}_sum${all} ${histogram.sum}\n`;
+    for (const [bound, count] of [...histogram.buckets, ["+Inf", value] as const])
+      metric.series += `${name}_bucket${said === "" ? "{" : `${said},`}le="${bound}"} ${count}\n`;
   };
   for (const source of sources)
     try {

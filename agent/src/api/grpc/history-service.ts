@@ -10,5 +10,7 @@ export const historyService: PeerService<HistoryCalls> = {
     readOutput: jsonCall,
     keepUsage: jsonCall,
     readUsage: jsonCall,
+    keepRequests: jsonCall,
+    recentRequests: jsonCall,
   },
 };

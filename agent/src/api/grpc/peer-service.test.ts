@@ -30,6 +30,8 @@ beforeAll(async () => {
       readOutput: own,
       keepUsage: own,
       readUsage: own,
+      keepRequests: own,
+      recentRequests: own,
     }),
     serve(volumeService, { Order: own, Ask: own }, { Read: own }),
   ];

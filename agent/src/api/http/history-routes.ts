@@ -22,6 +22,13 @@ export const historyRoutes: readonly TaskRoute[] = [
     },
   },
   {
+    ...api.requests,
+    answer: ({ guard, history }: TaskWorld, request: FastifyRequest): Promise<unknown> => {
+      guard.accessOf(request.raw).demand("read", servicesRole, "see the requests of services");
+      return history.requests();
+    },
+  },
+  {
     ...api.nodeUsage,
     answer: ({ history }: TaskWorld, request: FastifyRequest): Promise<unknown> =>
       history.usage(
@@ -40,5 +47,6 @@ function readableService({ guard }: TaskWorld, request: FastifyRequest): string 
 export const noHistory: History = {
   ended: () => Promise.resolve({ instances: [], silent: [] }),
   lines: () => Promise.resolve(undefined),
+  requests: () => Promise.resolve({ services: [], silent: [] }),
   usage: () => Promise.resolve({ fromMs: 0, toMs: 0, stepMs: 0, points: [], silent: [] }),
 };

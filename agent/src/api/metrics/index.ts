@@ -9,6 +9,7 @@ import { masterMetrics } from "./master-metrics";
 import { samplesOf } from "./measure";
 
 export { mesosSnapshot } from "./mesos-names";
+export { serviceMetrics, serviceSamples } from "./service-metrics";
 
 export const metricDefinitions: readonly MetricDefinition[] = [...agentMetrics, ...masterMetrics];
 

@@ -144,6 +144,7 @@ const front = cluster.addLoadBalancer("front", {
   address: "any",
   listeners: [{ port: 443, service: web }],
   https: { domains: ["${domain}"] },
+  errorAlert: true, // Requests that keep failing are a problem in \`covey status\`, and an alert.
 });
 new TerraformOutput(stack, "url", { value: front.url() });
 `;

@@ -1,13 +1,13 @@
 /** The words and fields that receivers get. */
 import { formatTime, type StandingProblem } from "../../contract/index";
 import type { AlertNotice } from "../../contract/notify";
+import { alertRuleOf } from "../../contract/problem-table";
 import type { Message } from "../kit/webhook-body";
 import type { Alert } from "./ledger";
 import { alertKey, timing } from "./rules";
 
 /** Leaves room for escapes below Discord's 2000 characters. */
 const textMost = 1600;
-const sentenceMost = 500;
 const effectsNamed = 6;
 
 export function noticeOf(alert: Alert, effects: readonly StandingProblem[]): AlertNotice {
@@ -17,7 +17,7 @@ export function noticeOf(alert: Alert, effects: readonly StandingProblem[]): Ale
     id: `${alertKey(problem)} ${timeOf(sinceMs)}`,
     event: untilMs === undefined ? "began" : "ended",
     ...{ kind, name, member, cause, severity, flapping },
-    message: oneLine(message, sentenceMost),
+    message: oneLine(message, alertRuleOf(problem).messageMost),
     since: timeOf(sinceMs),
     until: untilMs === undefined ? undefined : timeOf(untilMs),
     effects: effects.map(titleOf),

@@ -1,3 +1,5 @@
+import { grouped } from "../../model/groups";
+import { sumOf } from "../../model/requests";
 import { Semaphore } from "../../model/semaphore";
 import { instanceNameOf } from "../../model/task/output-copies";
 import { type Clock, withinMs } from "../../ports/clock";
@@ -9,6 +11,8 @@ import type {
   HistoryCall,
   HistoryCalls,
   HistoryExchange,
+  RecentCounts,
+  RequestsView,
   UsageRange,
   UsageSubject,
   UsageView,
@@ -16,13 +20,14 @@ import type {
 import type { OutputLine, OutputQuery } from "../../ports/task-output";
 import { isLater } from "../job-logs/instance-keeper";
 import { linesIn } from "../job-logs/instance-lines";
+import { figuresOf, summedRequests } from "./requests/request-rows";
 import { rowMs, summed } from "./usage-rows";
 
 interface ClusterWorld {
   readonly clock: Clock;
   readonly ask: HistoryExchange;
-  /** The nodes that can answer, this one included. */
-  readonly nodes: () => readonly string[];
+  /** The nodes that can answer the call, this one included. */
+  readonly nodes: (call: HistoryCall) => readonly string[];
 }
 
 const ranges = {
@@ -63,16 +68,38 @@ export class ClusterHistory implements History {
     const toMs = (Math.floor(this.world.clock.wallMs() / stepMs) + 1) * stepMs;
     const times = { fromMs: toMs - spanMs, toMs, stepMs };
     const { answers, silent } = await this.askAll("readUsage", { ...subject, ...times });
-    return { ...times, points: summed(answers.flatMap(({ series }) => series)), silent };
+    const points = summed(answers.flatMap(({ series }) => series));
+    const requests = summedRequests(answers.flatMap((one) => one.requests ?? []));
+    return { ...times, points, ...(requests.length > 0 && { requests }), silent };
+  }
+
+  async requests(): Promise<RequestsView> {
+    const { answers, silent } = await this.askAll("recentRequests", {});
+    const busy = answers.flatMap(({ counts }) => counts).filter(({ perSecond }) => perSecond > 0);
+    const services = Array.from(
+      grouped(busy, ({ service }) => service),
+      ([service, parts]) => ({
+        service,
+        perSecond: Number(parts.reduce((sum, { perSecond }) => sum + perSecond, 0).toFixed(2)),
+        ...figuresOf(sumOf(parts.map(({ minute }) => minute))),
+      }),
+    );
+    return { services: services.sort((a, b) => b.perSecond - a.perSecond), silent };
+  }
+
+  async recentCounts(wanted: readonly string[]): Promise<RecentCounts[]> {
+    const nodes = this.world.nodes("recentRequests").filter((node) => wanted.includes(node));
+    const { answers } = await this.askAll("recentRequests", {}, answerMs, nodes);
+    return answers.flatMap(({ counts }) => counts);
   }
 
   private async askAll<Call extends HistoryCall>(
     call: Call,
     request: HistoryCalls[Call][0],
     limitMs = answerMs,
+    nodes = this.world.nodes(call),
   ): Promise<{ answers: HistoryCalls[Call][1][]; silent: string[] }> {
     const { clock, ask } = this.world;
-    const nodes = this.world.nodes();
     const turns = new Semaphore(askedAtOnce);
     const answers = new Map<string, HistoryCalls[Call][1]>();
     const askOne = async (node: string) => answers.set(node, await ask(node, call, request));

@@ -1,15 +1,17 @@
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/mesh/member";
 import { isOlder } from "../../model/node/version-order";
+import type { RequestReport } from "../../model/requests";
 import { serviceOf } from "../../model/task/output-copies";
 import { isTerminal, type TaskRecord } from "../../model/task/task";
-import { type Clock, every, type Timer } from "../../ports/clock";
+import type { FollowReports } from "../../ports/balancer";
+import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import type {
-  History,
   HistoryCall,
   HistoryCalls,
   HistoryExchange,
   Meters,
+  Neighbours,
   OpenContainerLog,
 } from "../../ports/history";
 import type { Log } from "../../ports/log";
@@ -17,7 +19,12 @@ import type { Shelf } from "../../ports/shelf";
 import { InstanceCopier } from "../job-logs/instance-copier";
 import { InstanceKeeper } from "../job-logs/instance-keeper";
 import { ClusterHistory } from "./cluster-history";
-import { UsageKeeper } from "./usage-keeper";
+import { RecentRequests } from "./requests/recent-requests";
+import { ReportListener } from "./requests/report-listener";
+import { RequestRecorder } from "./requests/request-recorder";
+import { RowKeeper } from "./row-keeper";
+import { RowWriter } from "./row-writer";
+import { ServiceCounters } from "./service-counters";
 import { UsageRecorder } from "./usage-recorder";
 import { UsageSampler } from "./usage-sampler";
 
@@ -25,7 +32,8 @@ export interface HistoryWorld {
   readonly self: string;
   readonly clock: Clock;
   readonly log: Log;
-  readonly shelves: { readonly output: Shelf; readonly usage: Shelf };
+  readonly shelves: Readonly<Record<"output" | "usage" | "requests", Shelf>>;
+  readonly followReports: FollowReports;
   readonly meters: Meters;
   readonly openLog: OpenContainerLog;
   /** Calls another node. */
@@ -42,19 +50,35 @@ type Answers = {
   ) => Promise<HistoryCalls[Call][1]>;
 };
 
-/** The version that first kept a history. */
-const firstVersion = "0.3.0";
+interface Rows {
+  readonly keeper: RowKeeper;
+  readonly writer: RowWriter;
+}
+
+/** The version that first answered a call. */
+function firstVersionOf(call: HistoryCall): string {
+  return call === "keepRequests" || call === "recentRequests" ? "0.5.0" : "0.3.0";
+}
+
+/** Room for about 300 services on one node, and for the requests to 500. */
+const dayBytes = { usage: 4 * 1024 ** 2, requests: 16 * 1024 ** 2 } as const;
+const stopWithinMs = 2000;
 const sampleEveryMs = 60_000;
 const tidyEveryMs = 3_600_000;
 
 /** One node's part of the history. Its neighbour is the next living node in the order of names. */
 export class NodeHistory {
-  readonly cluster: History;
+  readonly cluster: ClusterHistory;
+  readonly counters: ServiceCounters;
   private readonly output: InstanceKeeper;
   private readonly copier: InstanceCopier;
-  private readonly usage: UsageKeeper;
+  private readonly usage: Rows;
+  private readonly requests: Rows;
   private readonly sampler: UsageSampler;
   private readonly recorder: UsageRecorder;
+  private readonly requestRecorder: RequestRecorder;
+  private readonly recent: RecentRequests;
+  private readonly listener: ReportListener;
   private readonly timers: Timer[] = [];
 
   readonly answers: Answers = {
@@ -66,28 +90,54 @@ export class NodeHistory {
         .map(({ spec }) => spec.id),
     }),
     readOutput: async ({ task }) => ({ copy: await this.output.read(task) }),
-    keepUsage: async ({ rows }, node) => ({ lastMs: await this.usage.keep(node, rows) }),
-    readUsage: async (question) => {
-      const open = { node: this.world.self, rows: this.recorder.openRows() };
-      return { series: await this.usage.series(question, open) };
-    },
+    keepUsage: async ({ rows }, node) => ({ lastMs: await this.usage.keeper.keep(node, rows) }),
+    readUsage: async (question) => ({
+      series: await this.recorder.series(question),
+      requests: question.kind === "service" ? await this.requestRecorder.series(question) : [],
+    }),
+    keepRequests: async ({ rows }, node) => ({
+      lastMs: await this.requests.keeper.keep(node, rows),
+    }),
+    recentRequests: () => Promise.resolve({ counts: this.recent.all() }),
   };
 
   constructor(private readonly world: HistoryWorld) {
     const { self, clock, shelves } = world;
     const ask: HistoryExchange = (node, call, request) =>
       (node === self ? this.answer : world.ask)(node, call, request);
-    const next = (): string | undefined => {
-      const others = this.others().sort();
-      return others.find((name) => name > self) ?? others[0];
+    const neighboursFor = (call: HistoryCall): Neighbours => {
+      const next = (): string | undefined => {
+        const others = this.others(call).sort();
+        return others.find((name) => name > self) ?? others[0];
+      };
+      return { self, ask, next };
     };
-    const neighbours = { self, ask, next };
+    const rowsOf = (kind: keyof typeof dayBytes, call: "keepUsage" | "keepRequests"): Rows => {
+      const keeper = new RowKeeper({ clock, shelf: shelves[kind], dayBytes: dayBytes[kind] });
+      return { keeper, writer: new RowWriter(keeper, neighboursFor(call), call) };
+    };
+    const neighbours = neighboursFor("keepOutput");
     this.output = new InstanceKeeper({ clock, shelf: shelves.output });
     this.copier = new InstanceCopier({ ...world, neighbours, keeper: this.output });
-    this.usage = new UsageKeeper({ clock, shelf: shelves.usage });
+    this.usage = rowsOf("usage", "keepUsage");
     this.sampler = new UsageSampler(world);
-    this.recorder = new UsageRecorder({ clock, neighbours, keeper: this.usage });
-    this.cluster = new ClusterHistory({ clock, ask, nodes: () => [self, ...this.others()] });
+    this.recorder = new UsageRecorder({ ...world, ...this.usage });
+    this.requests = rowsOf("requests", "keepRequests");
+    this.requestRecorder = new RequestRecorder({
+      ...world,
+      ...this.requests,
+      shelf: shelves.requests,
+    });
+    // A load balancer may report before `start`.
+    this.requestRecorder.recover().catch(this.warning("read the last requests"));
+    this.recent = new RecentRequests(clock);
+    this.listener = new ReportListener(world, (...reported) => this.count(...reported));
+    this.counters = new ServiceCounters(world);
+    this.cluster = new ClusterHistory({
+      clock,
+      ask,
+      nodes: (call) => [self, ...this.others(call)],
+    });
   }
 
   readonly answer: HistoryExchange = (from, call, request) => this.answers[call](request, from);
@@ -98,44 +148,73 @@ export class NodeHistory {
       const tasks = this.world.tasks();
       if (!tasks) return;
       const sample = await this.sampler.sample(tasks);
-      await this.recorder.add(sample).finally(() => this.recorder.share());
+      await this.recorder.add(sample).finally(() => this.usage.writer.share());
     });
     this.repeat(sampleEveryMs, "copy the output of instances", () => this.copier.catchUp());
     this.repeat(tidyEveryMs, "remove old output", () => this.output.tidy());
-    this.repeat(tidyEveryMs, "remove old usage", () => this.usage.tidy());
+    this.repeat(sampleEveryMs, "record requests", () => {
+      this.recent.tidy();
+      return this.storeRequests(this.world.clock.wallMs());
+    });
+    this.repeat(tidyEveryMs, "remove old usage", async () => {
+      this.counters.tidy();
+      await Promise.all([this.usage.keeper.tidy(), this.requests.keeper.tidy()]);
+    });
   }
 
   /** Something happened to a task of this node. */
   heard(task: TaskRecord): void {
     this.copier.heard(task);
+    this.counters.heard(task);
+    this.listener.heard(task);
   }
 
   async stop(): Promise<void> {
     for (const timer of this.timers) timer.cancel();
-    await Promise.allSettled([this.recorder.closeRow(), this.copier.stop()]);
+    this.listener.stop();
+    // A node that is removed takes its disk along.
+    const shared = withinMs(this.world.clock, stopWithinMs, this.storeRequests(Infinity));
+    await Promise.allSettled([this.recorder.closeRow(), this.copier.stop(), shared]);
+  }
+
+  private count(balancer: string, reports: readonly RequestReport[]): void {
+    for (const report of reports) {
+      this.recent.add(balancer, report);
+      this.counters.add(report);
+    }
+    this.requestRecorder.add(reports).catch(this.warning("record requests"));
+  }
+
+  private storeRequests(atMs: number): Promise<void> {
+    return this.requestRecorder.closeRow(atMs).finally(() => this.requests.writer.share());
+  }
+
+  private warning(what: string): (error: unknown) => void {
+    return (error) => this.world.log.warn(`could not ${what}`, { reason: errorMessage(error) });
   }
 
   /** Runs now and then in each period, but never twice at a time. */
   private repeat(periodMs: number, what: string, work: () => Promise<void>): void {
-    const { clock, log } = this.world;
     let isBusy = false;
     const run = (): void => {
       if (isBusy) return;
       isBusy = true;
       void work()
-        .catch((error: unknown) => log.warn(`could not ${what}`, { reason: errorMessage(error) }))
+        .catch(this.warning(what))
         .finally(() => (isBusy = false));
     };
-    this.timers.push(every(clock, periodMs, run));
+    this.timers.push(every(this.world.clock, periodMs, run));
     run();
   }
 
-  private others(): string[] {
+  /** The other living nodes that know the call. */
+  private others(call: HistoryCall): string[] {
     return this.world
       .members()
       .filter(({ status }) => status === "alive" || status === "suspect")
       .filter(
-        ({ record }) => record.name !== this.world.self && !isOlder(record.version, firstVersion),
+        ({ record }) =>
+          record.name !== this.world.self && !isOlder(record.version, firstVersionOf(call)),
       )
       .map(({ record }) => record.name);
   }

@@ -1,26 +1,25 @@
 import type { Clock } from "../../ports/clock";
-import type { Neighbours, UsageFigures } from "../../ports/history";
-import type { UsageKeeper } from "./usage-keeper";
-import { Means, rowMs, rowOf } from "./usage-rows";
+import type { UsageFigures, UsageQuestion, UsageSeries } from "../../ports/history";
+import type { RowKeeper } from "./row-keeper";
+import type { RowWriter } from "./row-writer";
+import { Means, pointsIn, rowMs, rowOf } from "./usage-rows";
 
 interface RecorderWorld {
+  readonly self: string;
   readonly clock: Clock;
-  readonly keeper: UsageKeeper;
-  readonly neighbours: Neighbours;
+  readonly keeper: RowKeeper;
+  readonly writer: RowWriter;
 }
 
-/** Gathers this node's samples into rows, and stores each row here and on the neighbour. */
+/** Gathers this node's samples into rows. */
 export class UsageRecorder {
   private means = new Means();
   private sampledMs = 0;
-  /** The neighbour that has all rows but `unsent`. */
-  private supplied: string | undefined;
-  private unsent: string[] = [];
 
   constructor(private readonly world: RecorderWorld) {}
 
   /** The row that still takes samples, if it has any. */
-  openRows(): string[] {
+  private openRows(): string[] {
     return this.means.samples === 0 ? [] : [rowOf(this.sampledMs, this.means)];
   }
 
@@ -35,27 +34,23 @@ export class UsageRecorder {
   }
 
   async closeRow(): Promise<void> {
-    const { keeper, neighbours } = this.world;
     const rows = this.openRows();
     this.means = new Means();
-    this.unsent.push(...rows);
-    await keeper.keep(neighbours.self, rows);
+    await this.world.writer.write(rows);
   }
 
-  /** Sends the neighbour the rows that it lacks. */
-  async share(): Promise<void> {
-    const { keeper, neighbours } = this.world;
-    const { supplied, unsent } = this;
-    const to = neighbours.next();
-    this.supplied = undefined;
-    this.unsent = [];
-    if (to === undefined) return;
-    const send = (rows: readonly string[]) => neighbours.ask(to, "keepUsage", { rows });
-    if (to !== supplied) {
-      const { lastMs } = await send([]);
-      for await (const rows of keeper.rowsOf(neighbours.self, lastMs + 1)) await send(rows);
+  /** The subject's usage on this node, and on the nodes whose rows it keeps. */
+  async series(question: UsageQuestion): Promise<UsageSeries[]> {
+    const { self, keeper } = this.world;
+    const open = this.openRows();
+    const all: UsageSeries[] = [];
+    for (const node of new Set([self, ...(await keeper.nodes())])) {
+      if (question.kind === "node" && question.name !== node) continue;
+      const rows: string[] = [];
+      for await (const some of keeper.rowsOf(node, question.fromMs, node === self ? open : []))
+        rows.push(...some);
+      all.push({ node, points: pointsIn(rows, question) });
     }
-    if (unsent.length > 0) await send(unsent);
-    this.supplied = to;
+    return all;
   }
 }

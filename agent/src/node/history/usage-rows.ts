@@ -90,15 +90,20 @@ export function pointsIn(rows: readonly string[], question: UsageQuestion): Usag
 }
 
 function cellIn(row: string, name: string): UsageFigures | undefined {
+  const values = valuesIn(row, name);
+  return values.length < fields.length ? undefined : figuresOf((_field, at) => values[at] ?? 0);
+}
+
+/** Empty if the row has no such cell, or a damaged one. */
+export function valuesIn(row: string, name: string): number[] {
   const head = ` ${name}=`;
   const at = row.indexOf(head);
-  if (at === -1) return undefined;
+  if (at === -1) return [];
   const values = row
     .slice(at + head.length, row.indexOf(" ", at + 1))
     .split(",")
     .map(Number);
-  const isWhole = values.length >= fields.length && values.every(Number.isFinite);
-  return isWhole ? figuresOf((_field, index) => values[index] ?? 0) : undefined;
+  return values.every(Number.isFinite) ? values : [];
 }
 
 /** Sums over the nodes. Of the copies of one node's step, that with the most samples counts. */

@@ -18,10 +18,7 @@ export class UsageSampler {
   async sample(tasks: readonly TaskRecord[]): Promise<Map<string, UsageFigures>> {
     const { clock, meters } = this.world;
     const live = tasks.filter(({ status }) => !isTerminal(status.state));
-    const instances = live.flatMap((task) => {
-      const [name, id] = [serviceOf(task.spec), task.status.containerId];
-      return name === undefined || id === undefined ? [] : [{ name, id, covered: [task] }];
-    });
+    const instances = instancesAmong(tasks);
     const readings = new Map(await meters.containers(instances.map(({ id }) => id)));
     readings.set(machine, meters.machine());
     const subjects = [{ name: machine, id: machine, covered: live }, ...instances];
@@ -40,6 +37,17 @@ export class UsageSampler {
     }
     return sample;
   }
+}
+
+/** The containers of services that have not ended. `name` is the service's. */
+export function instancesAmong(
+  tasks: readonly TaskRecord[],
+): { name: string; id: string; covered: TaskRecord[] }[] {
+  return tasks.flatMap((task) => {
+    const [name, id] = [serviceOf(task.spec), task.status.containerId];
+    if (name === undefined || id === undefined || isTerminal(task.status.state)) return [];
+    return { name, id, covered: [task] };
+  });
 }
 
 function figuresOf(

@@ -3,6 +3,8 @@ import { openShelf } from "../../adapters/disk/shelf";
 import { connectContainerLogs } from "../../adapters/docker/tasks/container-log";
 import { connectMeters } from "../../adapters/docker/tasks/meters";
 import { connectDockerSource } from "../../adapters/docker/tasks/output-source";
+import { connectDockerExec } from "../../adapters/docker/tasks/task-exec";
+import { balancerReports } from "../../adapters/haproxy/reports";
 import { systemClock } from "../../adapters/system/clock";
 import { copyService } from "../../api/grpc/copy-service";
 import { historyService } from "../../api/grpc/history-service";
@@ -12,13 +14,19 @@ import { OutputCopier } from "../../node/job-logs/output-copier";
 import { OutputKeeper } from "../../node/job-logs/output-keeper";
 import { OutputNodes } from "../../node/job-logs/output-nodes";
 import type { Containers } from "../../ports/containers";
+import type { AskRecentCounts, ServiceTotals } from "../../ports/history";
 import type { NodePart, PartContext } from "../part";
 
-/** The output of jobs and instances, and their usage: this node's on others, and others' here. */
+export interface HistoryPart extends NodePart {
+  readonly recentCounts: AskRecentCounts;
+  readonly totals: () => Promise<readonly ServiceTotals[]>;
+}
+
+/** The output, usage and requests of tasks: this node's on others, and others' here. */
 export function historyPart(
   { config, docker, log, peers, node }: PartContext,
   containers: Containers,
-): NodePart {
+): HistoryPart {
   const world = { self: docker.node, clock: systemClock, log, members: () => peers.members() };
   const shelf = (folder: string) => openShelf(join(config.dataDir, folder));
   const clients = { jobs: peers.client(copyService), history: peers.client(historyService) };
@@ -39,7 +47,12 @@ export function historyPart(
   });
   const history = new NodeHistory({
     ...world,
-    shelves: { output: shelf("instance-output"), usage: shelf("usage") },
+    shelves: {
+      output: shelf("instance-output"),
+      usage: shelf("usage"),
+      requests: shelf("requests"),
+    },
+    followReports: balancerReports(connectDockerExec(docker)),
     meters: connectMeters(docker),
     openLog: connectContainerLogs(docker),
     ask: (name, call, request) => clients.history.call(name, call, request),
@@ -54,6 +67,8 @@ export function historyPart(
       serve(historyService, history.answers),
     ],
     api: { archive, history: history.cluster },
+    recentCounts: (nodes) => history.cluster.recentCounts(nodes),
+    totals: () => history.counters.totals(),
     taskChanged: (task) => {
       copier.heard(task.spec, task.status);
       history.heard(task);

@@ -52,6 +52,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
     network: network.core,
     setRules: combine([firewall, links]).beforeTaskStarts,
   });
+  const history = historyPart(context, containers);
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
   return {
@@ -60,7 +61,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       encryption,
       images,
       volumes,
-      historyPart(context, containers),
+      history,
       logs,
       backups,
       // A task's rules are set only after the self-test has released its port.
@@ -76,7 +77,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       principalsPart(context),
       renewal,
       taskAccess,
-      metricsPart(context),
+      metricsPart(context, history),
       consolePart(context),
       compatPart(context, taskAccess.output),
     ]),
@@ -92,6 +93,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       orderVolume: volumes.orderVolume,
       importCalls: volumes.importCalls,
       askMember: volumes.askMember,
+      recentCounts: history.recentCounts,
       askSelfTest: (node) => selfTest.askNode(node),
     },
   };

@@ -54,6 +54,7 @@ export function simulatedPast(world: ClusterWorld): History {
       const view = await cluster.usage(subject, range);
       return { ...view, requests: pastRequests(subject.name, view, clock.wallMs()) };
     },
+    requests: () => cluster.requests(),
     ended: (service) =>
       Promise.resolve({ instances: service === "web" ? [crashed] : [], silent: [] }),
     lines: (task) => Promise.resolve(task === crashed.task ? [line] : undefined),

@@ -79,7 +79,7 @@ export class PublishedPorts {
       const hasRules = own.some((one) => "rules" in one);
       this.addLoadBalancer(
         labels.take("ports"),
-        { listeners: own, https: hasRules ? https : undefined },
+        { listeners: own, ...(hasRules && { https, errorAlert: true }) },
         hasRules,
       );
     }

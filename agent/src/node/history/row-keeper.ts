@@ -1,20 +1,24 @@
 import { Semaphore } from "../../model/semaphore";
 import type { Clock } from "../../ports/clock";
-import { type UsageQuestion, type UsageSeries, weekMs } from "../../ports/history";
+import { weekMs } from "../../ports/history";
 import { outputTimeOf } from "../../ports/output-copies";
 import { isPlain, readWhole, type Shelf } from "../../ports/shelf";
-import { isRow, pointsIn, rowMs, timeOf } from "./usage-rows";
+import { isRow, rowMs, timeOf } from "./usage-rows";
 
-/** Room for about 300 services on one node. */
-const dayBytes = 4 * 1024 ** 2;
+interface KeeperWorld {
+  readonly clock: Clock;
+  readonly shelf: Shelf;
+  /** The limit for the rows of one node on one day. */
+  readonly dayBytes: number;
+}
 
-/** Keeps rows of usage as `NODE/2026-01-01`: this node's own, and those that others send. */
-export class UsageKeeper {
+/** Keeps rows of figures as `NODE/2026-01-01`: this node's own, and those that others send. */
+export class RowKeeper {
   private readonly turns = new Semaphore(1);
   /** By node: the time of its last row. */
   private readonly lastMs = new Map<string, number>();
 
-  constructor(private readonly world: { readonly clock: Clock; readonly shelf: Shelf }) {}
+  constructor(private readonly world: KeeperWorld) {}
 
   /** Appends the rows that are new, and returns the time of the last one. 0: there is none. */
   async keep(node: string, rows: readonly string[]): Promise<number> {
@@ -32,26 +36,21 @@ export class UsageKeeper {
     });
   }
 
-  /** The node's rows from this time on, a day at a time. */
-  async *rowsOf(node: string, fromMs: number): AsyncGenerator<string[]> {
-    for (const day of await this.daysOf(node))
-      if (day >= dayOf(fromMs))
-        yield (await this.read(node, day)).filter((row) => timeOf(row) >= fromMs);
-  }
-
-  /** `open`: the row of this node that is not on disk yet. */
-  async series(
-    question: UsageQuestion,
-    open: { readonly node: string; readonly rows: readonly string[] },
-  ): Promise<UsageSeries[]> {
-    const all: UsageSeries[] = [];
-    for (const node of new Set([open.node, ...(await this.nodes())])) {
-      if (question.kind === "node" && question.name !== node) continue;
-      const rows = node === open.node ? [...open.rows] : [];
-      for await (const some of this.rowsOf(node, question.fromMs)) rows.push(...some);
-      all.push({ node, points: pointsIn(rows, question) });
+  /**
+   * The node's rows from this time on, a day at a time.
+   * @param open its row that was not on disk yet. It comes last, unless it has been stored since.
+   */
+  async *rowsOf(node: string, fromMs: number, open: string[] = []): AsyncGenerator<string[]> {
+    let lastMs = 0;
+    for (const day of (await this.daysOf(node)).filter((one) => one >= dayOf(fromMs))) {
+      const rows = (await this.read(node, day)).filter((row) => timeOf(row) >= fromMs);
+      lastMs = Math.max(
+        lastMs,
+        ...rows.map(timeOf).filter((ms) => ms <= this.world.clock.wallMs()),
+      );
+      yield rows;
     }
-    return all;
+    yield open.filter((row) => timeOf(row) > lastMs);
   }
 
   /** Removes the days that ended more than a week ago. */
@@ -68,7 +67,7 @@ export class UsageKeeper {
   }
 
   private async append(node: string, day: string, rows: readonly string[]): Promise<void> {
-    const { shelf } = this.world;
+    const { shelf, dayBytes } = this.world;
     // The line break comes first, so that a row that a crash has cut off spoils no other.
     const data = Buffer.from(`\n${rows.join("\n")}`);
     const held = (await shelf.list(node)).find(({ name }) => name === day)?.bytes ?? 0;
@@ -92,7 +91,7 @@ export class UsageKeeper {
     return lastMs;
   }
 
-  private async nodes(): Promise<string[]> {
+  async nodes(): Promise<string[]> {
     return (await this.world.shelf.list("")).map(({ name }) => name).filter(isPlain);
   }
 
