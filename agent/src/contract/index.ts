@@ -30,6 +30,7 @@ export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";
 export { isPublicAddress } from "../model/private-address";
 export { aliasBridgePrefix } from "../model/node/alias-network";
+export { refusalOfDriver, trialContainer } from "../model/node/log-driver";
 export { isFailure, selfTestName } from "../model/node/self-test";
 export {
   clearStoppedFirewalld,

@@ -155,6 +155,12 @@ const rows = {
       remedy: "Apply the remedy in the message. `covey doctor NODE` tests again at once.",
       page: "guides/network",
     },
+    "self-test-logs": {
+      meaning: "The cluster's log driver does not start, or some tasks run without it.",
+      remedy:
+        "Start the receiver, or correct `logs.driver`. Then restart the services that the message names.",
+      page: "guides/diagnose",
+    },
     "self-test-consul": {
       meaning: "Consul's data files are not in the form that Covey expects.",
       remedy: "Upgrade Covey, or use a tested version of Consul.",

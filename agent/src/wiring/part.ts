@@ -1,5 +1,4 @@
 import type { ConsulStoreOptions } from "../adapters/consul/store/store";
-import type { DockerOptions } from "../adapters/docker/docker";
 import type { Served } from "../api/grpc/peer-server";
 import type { ApiOptions } from "../api/http/api";
 import type { MemberRecord, MemberStatus } from "../model/mesh/member";
@@ -8,14 +7,14 @@ import type { Disk } from "../ports/disk";
 import type { RootLog } from "../ports/log";
 import type { CoveyNode } from "../runtime/node";
 import type { Peers } from "./peers";
-import type { PlacedConfig } from "./settings";
+import type { NodeDocker, PlacedConfig } from "./settings";
 
 /** Each part is made from this context. */
 export interface PartContext {
   readonly config: PlacedConfig;
   readonly log: RootLog;
   readonly disk: Disk;
-  readonly docker: DockerOptions;
+  readonly docker: NodeDocker;
   readonly store: ConsulStoreOptions;
   readonly peers: Peers;
   /** An agent of this node has run on this machine. */

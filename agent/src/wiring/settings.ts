@@ -4,6 +4,8 @@ import type { ConsulCatalogOptions } from "../adapters/consul/catalog/catalog";
 import { consulPortsOf } from "../adapters/consul/process/managed-consul";
 import type { ConsulStoreOptions } from "../adapters/consul/store/store";
 import type { DockerOptions } from "../adapters/docker/docker";
+import { connectLogDriver } from "../adapters/docker/log-driver";
+import { systemClock } from "../adapters/system/clock";
 import { readGpus, readMachine } from "../adapters/system/machine";
 import { raisePriority } from "../adapters/system/priority";
 import type { TlsHolder } from "../adapters/tls/holder";
@@ -15,6 +17,7 @@ import { version } from "../contract/version";
 import { platformOfMachine } from "../model/image/platform";
 import { setsByName } from "../model/sharing/item-set";
 import type { SecretsControl } from "../ports/control/secrets";
+import { LogDriverTest } from "../node/self-test/log-driver-test";
 import type { Log } from "../ports/log";
 import type { NodeOptions } from "../runtime/options";
 
@@ -109,7 +112,12 @@ export function accessToStore(config: AgentConfig, log: Log): ConsulStoreOptions
   return { ...accessToConsul(config), log, datacenter: config.datacenter };
 }
 
-export function dockerOptions(config: AgentConfig, log: Log): DockerOptions {
+export interface NodeDocker extends DockerOptions {
+  /** New tasks and the self-test share its trials. */
+  readonly logDriver: LogDriverTest | undefined;
+}
+
+export function dockerOptions(config: AgentConfig, log: Log): NodeDocker {
   return {
     socket: config.docker.socket,
     network: config.docker.network,
@@ -121,8 +129,15 @@ export function dockerOptions(config: AgentConfig, log: Log): DockerOptions {
     volumes: join(config.dataDir, "volumes"),
     gpus: gpusOf(config),
     artifactsDir: join(config.dataDir, "artifacts"),
+    logDriver: logDriverOf(config),
     log,
   };
+}
+
+function logDriverOf({ cluster, node, docker, logs }: AgentConfig): LogDriverTest | undefined {
+  if (!logs?.driver) return undefined;
+  const engine = connectLogDriver({ cluster, node, socket: docker.socket }, logs.driver);
+  return new LogDriverTest(systemClock, engine, logs.driver);
 }
 
 function gpusOf({ resources }: AgentConfig): readonly string[] {

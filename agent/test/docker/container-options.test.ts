@@ -2,6 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { failFast, waitFor } from "../../../scripts/wait";
+import { connectLogDriver } from "../../src/adapters/docker/log-driver";
 import { describeWith } from "../needs";
 import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
@@ -122,6 +123,38 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     expect(engine.inspect(spec, ".HostConfig.Runtime")).toBe(runtime);
     const lacking = engine.task("lacking", { container: { runtime: "absent" } });
     await expect(containers.create(lacking)).rejects.toThrow(/runtime.*absent/);
+  });
+
+  const syslogAt = (address: string) => ({
+    name: "syslog",
+    options: { "syslog-address": address },
+  });
+
+  it("get the node's log driver unless they name one, and are found if they lack it", async () => {
+    const driver = syslogAt("udp://127.77.3.7:51400");
+    const shipping = engine.connect({ logDriver: { usable: () => Promise.resolve(driver) } });
+    const of = (name: string) => engine.task(name, { labels: { "covey.service": name } });
+    const own = { ...of("own"), container: { logDriver: { name: "json-file", options: [] } } };
+    await containers.start(await containers.create(of("early")));
+    for (const spec of [of("late"), own]) await shipping.start(await shipping.create(spec));
+    expect(engine.inspect(own, ".HostConfig.LogConfig.Type")).toBe("json-file");
+    expect(engine.inspect(of("late"), ".HostConfig.LogConfig")).toMatchObject({
+      Type: "syslog",
+      Config: { tag: of("late").id, mode: "non-blocking", "cache-max-size": "10m" },
+    });
+    const lacking = (one: typeof driver) =>
+      connectLogDriver(engine.options(), one).servicesWithoutDriver();
+    expect(await lacking(driver)).toEqual(["early"]);
+    expect((await lacking(syslogAt("udp://127.77.3.7:1"))).toSorted()).toEqual(["early", "late"]);
+  });
+
+  it("are preceded by a trial of the node's log driver, which leaves nothing behind", async () => {
+    const tried = (address: string) =>
+      connectLogDriver(engine.options(), syslogAt(address)).tryDriver();
+    expect(await tried("udp://127.77.3.7:51400")).toBeUndefined();
+    expect(await tried("tcp://127.77.3.7:51400")).toMatch(/^dial tcp.*connection refused$/);
+    expect(await tried("ftp://127.77.3.7")).toContain("ftp");
+    expect(docker("ps", "-aqf", `name=${engine.cluster}`)).toBe("");
   });
 
   it("send their output through the log driver that they name, and can still be read", async () => {

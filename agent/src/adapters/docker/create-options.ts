@@ -1,5 +1,6 @@
 import type { ContainerCreateOptions, HostConfig } from "dockerode";
 import { dockerNetworkOf } from "../../model/node/alias-network";
+import { driverOfTask, type LogDriver, writesFile } from "../../model/node/log-driver";
 import { containerDefaults } from "../../model/task/container";
 import type { ContainerOptions } from "../../model/task/container";
 import { oneOffOf } from "../../model/task/one-off";
@@ -8,6 +9,7 @@ import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { isVolumeName } from "./volumes/named-volumes";
 import type { Mount } from "../../ports/containers";
+import { labelOfDriver } from "./log-driver";
 import { endpointOf, hostsOf, resolverOf } from "./network/name-options";
 import type { NodePlace } from "./network/node-place";
 import { encodeSpec, label } from "./spec-label";
@@ -30,6 +32,8 @@ export interface Given {
   readonly home?: string | undefined;
   /** The limit of open files unless the task sets one. undefined: Docker's. */
   readonly openFiles?: number | undefined;
+  /** The log driver unless the task sets one. undefined: Docker writes a file. */
+  readonly logDriver?: LogDriver | undefined;
 }
 
 /**
@@ -73,6 +77,7 @@ export function createOptions(
       [label.task]: spec.id,
       [label.spec]: encodeSpec(spec),
       ...labelOfAccess(spec),
+      ...(given.logDriver && { [label.logDriver]: labelOfDriver(given.logDriver) }),
       ...(given.gpus && { [label.gpus]: given.gpus.join(",") }),
     },
     ExposedPorts: Object.fromEntries(bridged(spec).map((port) => [exposed(port), {}])),
@@ -191,7 +196,7 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
     ),
     ...resolverOf(spec, place),
     ...hostsOf(spec, place),
-    ...logConfigOf(options),
+    ...logConfigOf(spec, given),
     ...rightsOf(options, given),
     ...kernelOf(options),
     ...devicesOf(options, given),
@@ -212,9 +217,11 @@ function kernelOf({ sysctls, runtime }: ContainerOptions): HostConfig {
  * If a log driver sends the output away, Docker keeps a copy for `covey logs`. Separate options
  * limit that copy.
  */
-function logConfigOf({ logs = containerDefaults.logs, logDriver }: ContainerOptions): HostConfig {
+function logConfigOf({ id, container }: TaskSpec, given: Given): HostConfig {
+  const ofNode = given.logDriver && driverOfTask(given.logDriver, id);
+  const { logs = containerDefaults.logs, logDriver = ofNode } = container ?? {};
   const { name, options } = logDriver ?? { name: "json-file", options: [] };
-  const kept = name === "json-file" || name === "local" ? "" : "cache-";
+  const kept = writesFile(name) ? "" : "cache-";
   const Config = {
     ...Object.fromEntries(options.map((option) => [option.name, option.value])),
     [`${kept}max-size`]: `${logs.maxSizeMiB}m`,

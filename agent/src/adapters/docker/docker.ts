@@ -5,6 +5,7 @@
 import { cpuMsOf, type EngineStats } from "./tasks/usage";
 import type Docker from "dockerode";
 import type { ContainerInfo, ContainerInspectInfo } from "dockerode";
+import type { LogDriver } from "../../model/node/log-driver";
 import { artifactId, artifactName } from "../../model/task/provision";
 import type { Artifact } from "../../model/task/provision";
 import type { TaskSpec } from "../../model/task/task";
@@ -63,6 +64,8 @@ export interface DockerOptions extends NodePlace {
   readonly openBlob?: OpenClusterBlob | undefined;
   /** A container's removal waits for this, because its log goes with it. */
   readonly beforeRemoval?: ((id: string) => Promise<void>) | undefined;
+  /** The log driver for a new task that names none. undefined: Docker writes a file. */
+  readonly logDriver?: { usable(): Promise<LogDriver | undefined> } | undefined;
   /** Deadline of one call; default 30 s. */
   readonly deadlineMs?: number | undefined;
   /** How often waiting tasks are told the progress of a pull; default 5 s. */
@@ -176,7 +179,10 @@ class DockerContainers implements Containers {
     const artifacts = await this.artifacts.mountsOf(spec);
     const home = await this.sandboxes.homeOf(spec);
     const chosen = await this.images.choose(spec);
-    const given = { artifacts, home, openFiles: this.openFilesLimit(), ...chosen };
+    const logDriver = spec.container?.logDriver
+      ? undefined
+      : await this.options.logDriver?.usable();
+    const given = { artifacts, home, logDriver, openFiles: this.openFilesLimit(), ...chosen };
     await this.parts.copyFrom(chosen.image, all);
     const create = (volumes: readonly Mount[]) =>
       this.gpus.with(spec.gpus, (gpus) =>

@@ -23,6 +23,8 @@ export const label = {
   secretAccess: "covey.secret-access",
   /** The GPUs of the node that the task has, separated by commas. */
   gpus: "covey.gpus",
+  /** The container has the node's log driver, with the settings of this digest. */
+  logDriver: "covey.log-driver",
   /** The container is no task: it mounts the copy with this id from a shared storage, or fills a volume. */
   mount: "covey.mount",
 } as const;

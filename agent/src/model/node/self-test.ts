@@ -21,6 +21,7 @@ export type NodeCheck =
   | "peers"
   | "clock"
   | "consul"
+  | "logs"
   | "encryption"
   | "network";
 

@@ -5,6 +5,7 @@ import { type NodeCheckResult, isFailure } from "../../model/node/self-test";
 import type { TaskStatus } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
+import type { LogDriverTest } from "./log-driver-test";
 
 const lookEveryMs = 15_000;
 /** The pause before a test that is unlikely to find anything. */
@@ -36,6 +37,8 @@ export interface SelfTestWorld {
     readonly results: readonly NodeCheckResult[];
     check(options: { readonly always: boolean }): Promise<void>;
   };
+  /** undefined: the node has no log driver. */
+  readonly logDriver?: Pick<LogDriverTest, "results" | "check"> | undefined;
   /** Checks that other parts of the agent make by themselves. */
   readonly others?: () => readonly NodeCheckResult[];
   /** Resolves when `others` are up to date. */
@@ -111,12 +114,12 @@ export class SelfTest {
   }
 
   private checks(): NodeCheckResult[] {
-    const { peers, others } = this.world;
+    const { peers, others, logDriver } = this.world;
     const more = others?.() ?? [];
     // The excuse stays until the next test, which may come long after the tunnel's repair.
     if (more.some(({ check, status }) => check === "encryption" && status === "error"))
       this.results = this.results.map(excusedByTunnel);
-    return [...this.results, ...peers.results, ...more];
+    return [...this.results, ...peers.results, ...(logDriver?.results ?? []), ...more];
   }
 
   private checkPeers(always: boolean): Promise<void> {
@@ -134,7 +137,8 @@ export class SelfTest {
   }
 
   private async testIfDue(): Promise<void> {
-    const { clock } = this.world;
+    const { clock, logDriver } = this.world;
+    if (logDriver) await logDriver.check(this.mustTest).then(() => this.publish());
     const fingerprint = await this.world.fingerprint();
     this.noteNetworks();
     if (this.stopped || !this.isDue(fingerprint) || this.waitsForNetworks()) return;

@@ -103,6 +103,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       otherNetworks: () => this.seen?.networks.otherBridges.toSorted().join() ?? "",
       container: andNetwork(this.container, networkTest),
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
+      logDriver: docker.logDriver,
       others: () => [
         ...(encryption?.checks() ?? []),
         ...networkTest.obstacles(),

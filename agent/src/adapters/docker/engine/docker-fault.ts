@@ -81,6 +81,11 @@ const rules: readonly Rule[] = [
       `the engine of node ${node} has lower limits itself: lower container.ulimits, or raise the engine's (LimitNOFILE and the like of docker.service)`,
   },
   {
+    when: /logging (driver|plugin)|log opt/i,
+    fault: "refused",
+    wayOut: () => "start the log driver's receiver, or correct the driver's name and options",
+  },
+  {
     when: /No such container/i,
     fault: "not-found",
     wayOut: () => "the container was removed meanwhile",
