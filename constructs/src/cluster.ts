@@ -11,8 +11,8 @@ import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Ground } from "./members/ground";
-import { amountUnits, Node } from "./node";
-import type { Encryption, Firewall, Network, NodeOptions, NodeProps } from "./node";
+import { amountUnits, logsUnits, Node } from "./node";
+import type { Encryption, Firewall, Logs, Network, NodeOptions, NodeProps } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
@@ -72,6 +72,11 @@ export interface ClusterProps {
    */
   readonly notify?: string | Notify;
   /**
+   * How much of their tasks' output the nodes keep, and where else they send it.
+   * @default each node keeps a week within its default budget
+   */
+  readonly logs?: Logs;
+  /**
    * A Consul that you run yourself.
    * @default the agents run Consul themselves, with a server on each voter
    */
@@ -130,7 +135,9 @@ export interface ClusterProps {
 const clusterUnits: Units<ClusterProps> = {
   notify: { heartbeatEvery: "time" },
   backup: backupUnits,
+  logs: logsUnits,
 };
+const nodeUnits: Units<NodeOptions> = { resources: amountUnits, logs: logsUnits };
 const roleUnits: Units<RoleProps> = { guarantee: amountUnits, limit: amountUnits };
 
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
@@ -143,6 +150,7 @@ export class Cluster extends DeployTarget {
   private readonly firewall: Firewall | undefined;
   private readonly encryption: Encryption | undefined;
   private readonly network: Network | undefined;
+  private readonly logs: Logs | undefined;
   private readonly prepare: ClusterProps["prepare"];
   private readonly isNetworkTrusted: boolean;
   private readonly allRoles: Role[] = [];
@@ -157,6 +165,7 @@ export class Cluster extends DeployTarget {
     this.encryption = encryptionOf(this.name, props);
     this.network = networkOf(this.name, props);
     this.firewall = firewallOf(this.name, props.firewall ?? this.encryption !== undefined);
+    this.logs = props.logs;
     this.prepare = props.prepare;
     this.isNetworkTrusted = props.trustedNetwork === true;
     const cluster = {
@@ -211,9 +220,11 @@ export class Cluster extends DeployTarget {
       throw new Error(
         `cluster '${this.name}': nodes '${neighbour.name}' and '${name}' both have the address ${neighbour.address}; each needs its own`,
       );
+    const own = inFull(`node '${name}'`, options, nodeUnits);
     const node = new Node(this, idOf("node", name, this.allNodes, name), {
       ...this.defaultsFor(host),
-      ...inFull<NodeOptions>(`node '${name}'`, options, { resources: amountUnits }),
+      ...own,
+      logs: { ...this.logs, ...own.logs },
       name,
       host,
       joinKey: this.resource.joinKey,

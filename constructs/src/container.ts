@@ -92,7 +92,7 @@ export interface ContainerOptions {
   readonly logs?: { readonly maxSize: Size; readonly maxFiles: number };
   /**
    * Where Docker sends the output. `covey logs` works with every driver.
-   * @default a file of the node
+   * @default the cluster's `logs.driver`, or else a file of the node
    */
   readonly logDriver?: {
     readonly name: string;

@@ -39,7 +39,7 @@ export type {
   LoadBalancerProps,
   Stats,
 } from "./load-balancer";
-export type { Encryption, Firewall, Network } from "./node";
+export type { Encryption, Firewall, Logs, Network } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export type { Notify, Receiver } from "./notify";

@@ -1,6 +1,10 @@
 import { Construct } from "./engine";
 import { Node as NodeResource } from "./generated/node";
-import type { NodeResources as NodeResourcesConfig, NodeResourcesReserved } from "./generated/node";
+import type {
+  NodeLogs,
+  NodeResources as NodeResourcesConfig,
+  NodeResourcesReserved,
+} from "./generated/node";
 import { given } from "./given";
 import type { Host } from "./host";
 import { checked, holdsAny, listOf, mapOf, whenKnown } from "./late";
@@ -13,6 +17,8 @@ import { inFull, type Written } from "./written";
 
 /** Which props of a node's resources, a reservation or a role are sizes. */
 export const amountUnits = { memory: "size", disk: "size" } as const;
+
+export const logsUnits = { budget: "size" } as const;
 
 export interface NodeResources {
   /** Processors for tasks. @default the machine's processors */
@@ -83,6 +89,20 @@ export interface Network {
   readonly isolation?: "off" | "report" | "enforce";
 }
 
+export interface Logs {
+  /** Disk space on each node for the last week's logs of its tasks. @default 1 GiB */
+  readonly budget?: Size;
+  /**
+   * Docker's log driver for each task without a `logDriver` of its own, also for those of data
+   * systems, load balancers and backups. Running tasks get it when they are replaced.
+   * @default the output stays in the cluster
+   */
+  readonly driver?: {
+    readonly name: string;
+    readonly options?: Readonly<Record<string, string>>;
+  };
+}
+
 export interface NodeOptions {
   /** Resources that the node offers to tasks. @default all of the machine's */
   readonly resources?: NodeResources;
@@ -108,6 +128,8 @@ export interface NodeOptions {
    * @default the cluster's `prepare`
    */
   readonly prepare?: boolean | Late;
+  /** Another `budget` or `driver` for this node. @default the cluster's `logs` */
+  readonly logs?: Logs;
 }
 
 export interface NodeProps extends NodeOptions {
@@ -149,6 +171,7 @@ export class Node extends Construct {
       ...props.host.connection,
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
+      ...logsConfig(props),
       ...given(props, "encryption", "network"),
       ...(dataDir === undefined ? {} : { dataDir }),
       ...(dockerSocket === undefined ? {} : { dockerSocket }),
@@ -248,6 +271,16 @@ function copyOf(sets: ItemSets): Record<string, string[]> {
   return whenKnown(sets, (known) =>
     Object.fromEntries(Object.entries(known).map(([name, items]) => [name, listOf(items)])),
   );
+}
+
+function logsConfig({ logs: { budget, driver } = {} }: NodeProps): { logs?: NodeLogs } {
+  if (!budget && !driver) return {};
+  return {
+    logs: {
+      ...(budget && { budgetMib: budget.toMebibytes() }),
+      ...(driver && { driver: { name: driver.name, options: mapOf(driver.options) } }),
+    },
+  };
 }
 
 function firewallConfig({ firewall }: NodeProps): { firewall?: { allow?: string[] } } {

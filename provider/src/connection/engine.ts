@@ -37,6 +37,8 @@ export interface Engine {
   removeNetwork(name: string): Promise<void>;
   /** All containers, running or not, that have every one of the labels. */
   containers(labels: Readonly<Record<string, string>>): Promise<readonly string[]>;
+  /** Creates a container and removes it again. Returns why the engine finds its options invalid. */
+  whyRefused(container: Docker.ContainerCreateOptions): Promise<string | undefined>;
   /** Kills and removes a container. A missing one is no error. */
   removeContainer(id: string): Promise<void>;
   /** A missing image is no error. */
@@ -107,6 +109,20 @@ export class DockerEngine implements Engine {
       docker.listContainers({ all: true, filters: { label } }),
     );
     return found.map((container) => container.Id);
+  }
+
+  whyRefused(container: Docker.ContainerCreateOptions): Promise<string | undefined> {
+    // Without `_query`, dockerode repeats the options, and so their secrets, in the URL.
+    const request = { ...container, _query: {}, _body: container };
+    return this.#call("try a container's options", async (docker) => {
+      try {
+        await (await docker.createContainer(request)).remove();
+        return undefined;
+      } catch (error) {
+        if ((error as { statusCode?: unknown }).statusCode !== 400) throw error;
+        return reasonOf(error);
+      }
+    });
   }
 
   async removeContainer(id: string): Promise<void> {

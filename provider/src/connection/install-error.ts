@@ -9,6 +9,7 @@ export type InstallField =
   | "docker"
   | "docker_socket"
   | "local"
+  | "logs"
   | "network"
   | "prepare"
   | "runtime"

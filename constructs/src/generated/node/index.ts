@@ -49,6 +49,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly local?: NodeLocal;
   /**
+  * How much output the node keeps, and where else it sends it.
+  */
+  readonly logs?: NodeLogs;
+  /**
   * Name in the cluster. A voter has the name that the cluster declares.
   */
   readonly name: string;
@@ -1420,6 +1424,257 @@ export class NodeLocalOutputReference extends cdktf.ComplexObject {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
     }
+  }
+}
+export interface NodeLogsDriver {
+  /**
+  * The driver's name in Docker.
+  */
+  readonly name: string;
+  /**
+  * What the driver needs, such as `syslog-address`. By default, `tag` is the task's id and `mode` is `non-blocking`.
+  */
+  readonly options?: { [key: string]: string };
+}
+
+export function nodeLogsDriverToTerraform(struct?: NodeLogsDriver | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    name: cdktf.stringToTerraform(struct!.name),
+    options: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.options),
+  }
+}
+
+
+export function nodeLogsDriverToHclTerraform(struct?: NodeLogsDriver | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    name: {
+      value: cdktf.stringToHclTerraform(struct!.name),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    options: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.options),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class NodeLogsDriverOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): NodeLogsDriver | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._name !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.name = this._name;
+    }
+    if (this._options !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.options = this._options;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: NodeLogsDriver | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._name = undefined;
+      this._options = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._name = value.name;
+      this._options = value.options;
+    }
+  }
+
+  // name - computed: false, optional: false, required: true
+  private _name?: string;
+  public get name() {
+    return this.getStringAttribute('name');
+  }
+  public set name(value: string) {
+    this._name = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nameInput() {
+    return this._name;
+  }
+
+  // options - computed: false, optional: true, required: false
+  private _options?: { [key: string]: string };
+  public get options() {
+    return this.getStringMapAttribute('options');
+  }
+  public set options(value: { [key: string]: string }) {
+    this._options = value;
+  }
+  public resetOptions() {
+    this._options = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get optionsInput() {
+    return this._options;
+  }
+}
+export interface NodeLogs {
+  /**
+  * Disk space for the kept logs of all tasks of the node, in MiB.
+  */
+  readonly budgetMib?: number;
+  /**
+  * Docker's log driver for each new task that names none. While the driver does not start, tasks start without it.
+  */
+  readonly driver?: NodeLogsDriver;
+}
+
+export function nodeLogsToTerraform(struct?: NodeLogs | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    budget_mib: cdktf.numberToTerraform(struct!.budgetMib),
+    driver: nodeLogsDriverToTerraform(struct!.driver),
+  }
+}
+
+
+export function nodeLogsToHclTerraform(struct?: NodeLogs | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    budget_mib: {
+      value: cdktf.numberToHclTerraform(struct!.budgetMib),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    driver: {
+      value: nodeLogsDriverToHclTerraform(struct!.driver),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "NodeLogsDriver",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class NodeLogsOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): NodeLogs | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._budgetMib !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.budgetMib = this._budgetMib;
+    }
+    if (this._driver?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.driver = this._driver?.internalValue;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: NodeLogs | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._budgetMib = undefined;
+      this._driver.internalValue = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._budgetMib = value.budgetMib;
+      this._driver.internalValue = value.driver;
+    }
+  }
+
+  // budget_mib - computed: false, optional: true, required: false
+  private _budgetMib?: number;
+  public get budgetMib() {
+    return this.getNumberAttribute('budget_mib');
+  }
+  public set budgetMib(value: number) {
+    this._budgetMib = value;
+  }
+  public resetBudgetMib() {
+    this._budgetMib = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get budgetMibInput() {
+    return this._budgetMib;
+  }
+
+  // driver - computed: false, optional: true, required: false
+  private _driver = new NodeLogsDriverOutputReference(this, "driver");
+  public get driver() {
+    return this._driver;
+  }
+  public putDriver(value: NodeLogsDriver) {
+    this._driver.internalValue = value;
+  }
+  public resetDriver() {
+    this._driver.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get driverInput() {
+    return this._driver.internalValue;
   }
 }
 export interface NodeNetwork {
@@ -3040,6 +3295,7 @@ export class Node extends cdktf.TerraformResource {
     this._encryption.internalValue = config.encryption;
     this._firewall.internalValue = config.firewall;
     this._local.internalValue = config.local;
+    this._logs.internalValue = config.logs;
     this._name = config.name;
     this._network.internalValue = config.network;
     this._prepare = config.prepare;
@@ -3230,6 +3486,22 @@ export class Node extends cdktf.TerraformResource {
     return this._local.internalValue;
   }
 
+  // logs - computed: false, optional: true, required: false
+  private _logs = new NodeLogsOutputReference(this, "logs");
+  public get logs() {
+    return this._logs;
+  }
+  public putLogs(value: NodeLogs) {
+    this._logs.internalValue = value;
+  }
+  public resetLogs() {
+    this._logs.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get logsInput() {
+    return this._logs.internalValue;
+  }
+
   // name - computed: false, optional: false, required: true
   private _name?: string;
   public get name() {
@@ -3365,6 +3637,7 @@ export class Node extends cdktf.TerraformResource {
       encryption: nodeEncryptionToTerraform(this._encryption.internalValue),
       firewall: nodeFirewallToTerraform(this._firewall.internalValue),
       local: nodeLocalToTerraform(this._local.internalValue),
+      logs: nodeLogsToTerraform(this._logs.internalValue),
       name: cdktf.stringToTerraform(this._name),
       network: nodeNetworkToTerraform(this._network.internalValue),
       prepare: cdktf.booleanToTerraform(this._prepare),
@@ -3436,6 +3709,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "NodeLocal",
+      },
+      logs: {
+        value: nodeLogsToHclTerraform(this._logs.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "NodeLogs",
       },
       name: {
         value: cdktf.stringToHclTerraform(this._name),

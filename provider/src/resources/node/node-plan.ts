@@ -143,9 +143,9 @@ function planAddress(
 function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unknown {
   const { name, address, data_dir, docker_socket, docker, resources, attributes, prepare } = plan;
   const given = { name, address, data_dir, docker_socket, docker, resources, attributes, prepare };
-  const tunnel = { encryption: plan.encryption, network: plan.network };
+  const parts = { encryption: plan.encryption, network: plan.network, logs: plan.logs };
   const firewall = planFirewall(plan);
-  if (key === undefined || !allKnown(given) || !allKnown(tunnel) || isUnknown(firewall))
+  if (key === undefined || !allKnown(given) || !allKnown(parts) || isUnknown(firewall))
     return UNKNOWN;
   if (given.address === null || given.data_dir === null) return UNKNOWN;
   return configHash(
@@ -158,7 +158,7 @@ function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unkn
         resources: offeredResources(given.resources, given.docker),
         key,
         firewall,
-        ...tunnel,
+        ...parts,
       },
       { certificate: { certificate: "", privateKey: "" }, network: undefined, consulBinary: "/" },
     ),

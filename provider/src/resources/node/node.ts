@@ -22,6 +22,7 @@ import { awaitVote } from "./install/await-vote";
 import type { Outcome } from "./install/await-node";
 import { inContainer } from "./container";
 import type { ContainerOptions, Machine } from "./container";
+import { planLogs } from "./logs";
 import { planNetwork } from "./network";
 import { destroyNode } from "./remove/destroy-node";
 import { explained, operationOf } from "./explained";
@@ -90,6 +91,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     if (prior) await refuseHarmfulMove(context, plan, prior);
     planEncryption(context, plan, prior);
     planNetwork(context, plan, prior);
+    planLogs(context, plan, prior);
     refuseImpossibleFirewall(plan);
     await checkMachine(context, plan, prior);
     return plan;
@@ -346,6 +348,7 @@ function factsOf(plan: NodeModel): NodeFacts {
     firewall: firewallOf(plan.firewall, plan.ssh?.port),
     encryption: plan.encryption,
     network: plan.network,
+    logs: plan.logs,
     prepare: plan.prepare,
   };
 }

@@ -6,6 +6,7 @@ import { canonicalJson, isObject } from "../../keys/key-text";
 import { isIpv4 } from "../../validators";
 import { beginningOf, consulGossipKey } from "../../keys/join-key";
 import type { JoinKey } from "../../keys/join-key";
+import { logsConfig } from "../logs";
 import { parsePortRanges } from "../schema/port-ranges";
 import { offeredFields } from "../schema/schema";
 import type { NodeModel } from "../schema/schema";
@@ -24,6 +25,7 @@ export interface NodeFacts {
   readonly firewall?: RawAgentConfig["firewall"];
   readonly encryption?: NodeModel["encryption"];
   readonly network?: NodeModel["network"];
+  readonly logs?: NodeModel["logs"];
   readonly prepare?: NodeModel["prepare"];
 }
 
@@ -73,6 +75,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     ...(facts.firewall && { firewall: facts.firewall }),
     ...encryptionConfig(facts),
     ...networkConfig(facts),
+    ...logsConfig(facts.logs),
     ...(facts.prepare === true && { opensHostFirewall: true }),
     preset: key.mesh,
   };

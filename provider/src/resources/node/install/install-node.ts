@@ -30,6 +30,7 @@ import type {
 import { defaultPorts, firewall } from "@covey/agent/contract";
 import { isObject } from "../../keys/key-text";
 import type { AgentBundle } from "../../provider-data";
+import { checkLogDriver } from "../logs";
 import { accessOf, consulVersionOfOthers } from "../node-access";
 import { agentConfig, certificateRequest } from "./agent-config";
 import type { NodeFacts } from "./agent-config";
@@ -68,7 +69,7 @@ export interface Prepared {
 const stopGraceMs = 10_000;
 
 /**
- * Checks whether the node can be installed on this machine, and creates nothing.
+ * Checks whether the node can be installed on this machine, and leaves nothing there.
  * @throws InstallError that names the obstacle
  */
 export async function prepareNode(options: InstallOptions): Promise<Prepared> {
@@ -76,6 +77,7 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
   const { key, name } = facts;
   const paths = nodePaths(facts.dataDir);
   await checkEngine(connection, facts.dockerSocket);
+  await checkLogDriver(connection, facts.dockerSocket, facts.logs);
   if (facts.firewall) await checkFirewall(connection, firewall);
   const config = await checkDataDirectory(connection, paths, {
     cluster: key.cluster,

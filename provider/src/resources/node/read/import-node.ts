@@ -8,6 +8,7 @@ import { modelOf } from "../../defined/convert";
 import { apiOf, decodeJoinKey } from "../../keys/join-key";
 import type { ProviderData } from "../../provider-data";
 import { explained, operationOf } from "../explained";
+import { logsModel } from "../logs";
 import { containerPlace, readContainerPlace, subnetIn, withoutDerived } from "./import-container";
 import type { ContainerPlace } from "./import-container";
 import { parseAccess } from "../node-access";
@@ -85,6 +86,7 @@ async function nodeModel(
     firewall: firewallModel(config),
     encryption: encryptionModel(config),
     network: networkModel(config),
+    logs: logsModel(config),
     prepare: config.opensHostFirewall ?? null,
     api: apiOf(config.address),
   };

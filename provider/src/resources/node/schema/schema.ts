@@ -19,6 +19,7 @@ import { attributesOf } from "../../defined/attributes";
 import { nodeTimeouts } from "../../timeouts";
 import { absolutePath, dnsLabel, hostAddress, localPath, whole } from "../../validators";
 import { dockerAttribute } from "./docker-schema";
+import { logsAttribute } from "./logs-schema";
 import { portRanges } from "./port-ranges";
 import { reservedAttribute, reservesWhatItOffers } from "./reserved-schema";
 import { reservesOfferedItems, rulesOfSets } from "./sets-schema";
@@ -158,6 +159,7 @@ export const nodeSchema = {
           'Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. It needs `encryption`.',
       },
     ),
+    logs: logsAttribute,
     prepare: bool({
       optional: true,
       description:
