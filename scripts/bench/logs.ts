@@ -199,7 +199,7 @@ async function runOnFirst(
   instances: number,
   command: string[],
 ): Promise<void> {
-  const constraints = [{ attribute: "hostname", operator: "CLUSTER", value: "n1" } as const];
+  const constraints = [{ attribute: "node", operator: "CLUSTER", value: "n1" } as const];
   const service = { name: "talker", image: testImage, instances, command, memMiB: 16, constraints };
   await cluster.withClient((client) =>
     waitFor(

@@ -6,6 +6,11 @@ export function outputTimeOf(wallMs: number): string {
   return new Date(wallMs).toISOString().replace("Z", "000000Z");
 }
 
+/** The reverse, for any time in ISO 8601. */
+export function wallMsOf(time: string): number {
+  return Date.parse(time);
+}
+
 /** Where reading begins. `since`: with the lines of that time. `tail`: this many before the end. */
 export type OutputStart = { readonly since: string } | { readonly tail: number } | undefined;
 

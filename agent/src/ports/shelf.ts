@@ -18,7 +18,7 @@ export interface Shelf {
   /** Ends at once if there is no such file. `from`: the first byte. */
   read(path: string, from?: number): AsyncIterable<Uint8Array>;
   truncate(path: string, bytes: number): Promise<void>;
-  /** In one step, within a folder. */
+  /** In one step, within a folder. The file then survives a loss of power. */
   rename(path: string, to: string): Promise<void>;
   /** With everything in it. Succeeds if it does not exist. */
   remove(path: string): Promise<void>;

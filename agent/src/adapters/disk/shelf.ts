@@ -1,6 +1,7 @@
 import { createReadStream } from "node:fs";
-import { appendFile, mkdir, readdir, rename, rm, stat, statfs, truncate } from "node:fs/promises";
+import { appendFile, mkdir, readdir, rm, stat, statfs, truncate } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { moveIntoPlace } from "../../lib/files/index";
 import type { Shelf, ShelfEntry } from "../../ports/shelf";
 
 /** Thousands at once would take much memory, and keep other work from the disk. */
@@ -25,7 +26,7 @@ export function openShelf(root: string): Shelf {
     },
     read: (path, from = 0) => bytesOf(at(path), from),
     truncate: (path, bytes) => truncate(at(path), bytes),
-    rename: (path, to) => rename(at(path), at(to)),
+    rename: (path, to) => moveIntoPlace(at(path), at(to)),
     remove: (path) => rm(at(path), { recursive: true, force: true }),
     freeBytes: async () => {
       const { bavail, bsize } = await statfs(root);

@@ -134,13 +134,7 @@ const openPaths: ReadonlySet<string> = new Set(
 export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
   const sockets = watchClients(app, options);
-  const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
-  const {
-    principals = nobody,
-    secrets,
-    extension = noExtension,
-    logSearch = noLogSearch,
-  } = options;
+  const { log, principals = nobody, secrets, extension = noExtension } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [
     ...agentRoutes,
@@ -172,15 +166,7 @@ export function createApi(options: ApiOptions): Api {
   addPollRoutes(app, guarded);
   for (const route of ofAgent) addAgentRoute(app, route, guarded);
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
-  const world: TaskWorld = {
-    control,
-    output,
-    archive,
-    history,
-    logSearch,
-    guard,
-    streams: new Set(),
-  };
+  const world = taskWorldOf(options, guard);
   for (const route of ofMaster) addMasterRoute(app, route, { ...guarded, handlerMs });
   for (const route of ofTasks) addTaskRoute(app, route, world);
   const doors = addDoors(app, guarded, world);
@@ -199,6 +185,12 @@ export function createApi(options: ApiOptions): Api {
       clearTimeout(cut);
     },
   };
+}
+
+function taskWorldOf(options: ApiOptions, guard: Guard): TaskWorld {
+  const { control, output = noOutput, archive = noArchive } = options;
+  const { history = noHistory, logSearch = noLogSearch } = options;
+  return { control, output, archive, history, logSearch, guard, streams: new Set() };
 }
 
 type App = ReturnType<typeof createServer>;

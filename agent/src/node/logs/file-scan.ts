@@ -44,7 +44,10 @@ export class FileScan {
       if (found.isBeyond(begin)) return;
       // The files that the previous call has begun do not count, so that each call gets further.
       if (found.compare(begin, after) > 0) endsAtMs ??= clock.nowMs() + scanMs;
-      if (clock.nowMs() > (endsAtMs ?? Infinity)) return found.add([], begin);
+      if (clock.nowMs() > (endsAtMs ?? Infinity)) {
+        found.add([], begin);
+        return;
+      }
       found.add(await this.matchesIn(file));
     }
   }

@@ -211,7 +211,10 @@ export class LogCollector {
   private async copy(one: Source): Promise<void> {
     const log = (one.log ??= await this.world.open(one.container));
     // The tasks of other frameworks may have any id, and other rights apply to them.
-    if (!log || log.spec.framework !== roleOf(one.task)) return this.forget(one);
+    if (!log || log.spec.framework !== roleOf(one.task)) {
+      this.forget(one);
+      return;
+    }
     const isLast = one.isEnded;
     this.plan(one, gatherMs.unwatched);
     // The watch begins before the read, so that no line falls in between.

@@ -139,7 +139,7 @@ describe("keeping", () => {
     expect(await bench.find()).toMatchObject({ texts: ["late"], gaps: [] });
   });
 
-  it("reads what a loss of power has left of a file, and goes on in another", async () => {
+  it("reads what a faulty disk has left of a file, and goes on in another", async () => {
     const log = bench.n1.run(web);
     log.write("safe");
     await bench.find();

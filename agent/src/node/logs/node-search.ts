@@ -1,7 +1,7 @@
 import { Semaphore } from "../../model/semaphore";
 import type { Clock } from "../../ports/clock";
 import type { NodeAnswer, NodeQuestion } from "../../ports/log-search";
-import { outputTimeOf } from "../../ports/output-copies";
+import { outputTimeOf, wallMsOf } from "../../ports/output-copies";
 import { FileScan } from "./file-scan";
 import { missing, unread } from "./gaps";
 import type { LogCollector } from "./log-collector";
@@ -36,7 +36,7 @@ export class NodeSearch {
     const isPatient = ageMs < patienceMs;
     const behind = await collector.catchUp(
       (task) => isChosen({ folder: folderOf(task), task }),
-      Math.max(ageMs, until === undefined ? 0 : clock.wallMs() - Date.parse(until)),
+      Math.max(ageMs, until === undefined ? 0 : clock.wallMs() - wallMsOf(until)),
       isPatient ? waitMs : 0,
     );
     if (isPatient && behind.some(({ hasFailed }) => !hasFailed)) return notYet;
@@ -51,8 +51,8 @@ export class NodeSearch {
 
   private async scan(question: NodeQuestion, isChosen: Chooser): Promise<NodeAnswer> {
     const { self, store } = this.world;
-    const since = question.since === undefined ? "0" : outputTimeOf(Date.parse(question.since));
-    const until = question.until === undefined ? "9" : outputTimeOf(Date.parse(question.until));
+    const since = question.since === undefined ? "0" : outputTimeOf(wallMsOf(question.since));
+    const until = question.until === undefined ? "9" : outputTimeOf(wallMsOf(question.until));
     const isWanted = (one: Period): boolean =>
       one.last >= since && one.first < until && isChosen(one);
     const before = await store.list();

@@ -1,5 +1,5 @@
 import type { GrowingLog, LinePlace, PlacedLine } from "../../ports/log-search";
-import { outputTimeOf } from "../../ports/output-copies";
+import { outputTimeOf, wallMsOf } from "../../ports/output-copies";
 import { type CopyLine, encodeLines } from "../job-logs/copy-lines";
 import { folderOf, type LogFile } from "./log-files";
 import type { LogStore } from "./log-store";
@@ -24,7 +24,7 @@ interface Piece {
 export class TaskWriter {
   /** The file with the last line that was stored. */
   private newest: LogFile | undefined;
-  /** A file of an earlier agent is never continued, because a loss of power may have spoilt its end. */
+  /** A file of an earlier agent is never continued, because nobody has checked its end. */
   private open: LogFile | undefined;
   private piece: Piece | undefined;
   private unencoded: CopyLine[] = [];
@@ -117,8 +117,8 @@ function joined(parts: readonly PlacedLine[]): PlacedLine[] {
 /** A line that is not later than the one before gets the next nanosecond, so its time names it. */
 function timeAfter(before: string, time: string): string {
   if (time > before) return time;
-  const beforeMs = Date.parse(before);
-  if (beforeMs - Date.parse(time) > disorderMs) return time;
+  const beforeMs = wallMsOf(before);
+  if (beforeMs - wallMsOf(time) > disorderMs) return time;
   const nanos = Number(before.slice(-7, -1)) + 1;
   if (nanos === 1e6) return outputTimeOf(beforeMs + 1);
   return `${before.slice(0, -7)}${String(nanos).padStart(6, "0")}Z`;
