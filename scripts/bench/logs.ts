@@ -146,8 +146,17 @@ async function searchFigures(
         goal: 2 * median(fastest.samples),
       });
     }
+    figures.push(await dumpFigure(cluster));
   });
   return [...figures, ...costs];
+}
+
+/** Here every line matches, so the pages are full. */
+async function dumpFigure(cluster: LocalAgents): Promise<Figure> {
+  const beganMs = performance.now();
+  const { length } = (await cluster.coveyOn("n1")("logs", "--since", "2h")).split("\n");
+  const samples = [(1000 * length) / (performance.now() - beganMs)];
+  return { name: "all lines of two hours", unit: "lines/s", samples };
 }
 
 async function secondsOf(search: () => Promise<string>): Promise<number> {

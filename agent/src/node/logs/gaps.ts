@@ -16,7 +16,7 @@ const ofLines = {
   budget: "the node's logs have reached their budget; raise `logs.budget` of the cluster",
   disk: "the node's disk is nearly full; make room there",
   rotated:
-    "they came so fast that Docker dropped them before they were read; write less, or raise the size in the task's `logs`",
+    "Docker dropped them before they were read; if the task writes much, raise the size in the task's `logs`",
   damaged: "their file is damaged",
 } as const;
 

@@ -4,6 +4,7 @@ import { isTerminal, type TaskRecord } from "../../model/task/task";
 import { type Clock, every, sleep, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import type { GrowingLog, OpenGrowingLog } from "../../ports/log-search";
+import { outputTimeOf } from "../../ports/output-copies";
 import { roleOf } from "./log-files";
 import type { LogStore } from "./log-store";
 import { TaskWriter } from "./task-writer";
@@ -210,6 +211,7 @@ export class LogCollector {
 
   private async copy(one: Source): Promise<void> {
     const log = (one.log ??= await this.world.open(one.container));
+    if (!log && one.hasFailed) await one.writer.giveUp(outputTimeOf(this.world.clock.wallMs()));
     // The tasks of other frameworks may have any id, and other rights apply to them.
     if (!log || log.spec.framework !== roleOf(one.task)) {
       this.forget(one);

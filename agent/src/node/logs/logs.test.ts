@@ -139,6 +139,14 @@ describe("keeping", () => {
     expect(await bench.find()).toMatchObject({ texts: ["late"], gaps: [] });
   });
 
+  it("says that lines are missing if their container went before they could be stored", async () => {
+    bench.n1.shelf.fails = new Error("ENOSPC");
+    bench.n1.run(web).write("lost");
+    await bench.n1.remove(web);
+    bench.n1.shelf.fails = undefined;
+    expect((await bench.find()).gaps).toEqual([expect.stringContaining("Docker dropped them")]);
+  });
+
   it("reads what a faulty disk has left of a file, and goes on in another", async () => {
     const log = bench.n1.run(web);
     log.write("safe");

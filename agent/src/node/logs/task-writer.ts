@@ -44,8 +44,7 @@ export class TaskWriter {
     this.unencoded = [];
     let begun: PlacedLine[] = [];
     for await (const news of log.after(this.newest?.place))
-      if ("dropped" in news)
-        await store.addLoss({ folder: folderOf(task), task, cause: "rotated", ...news.dropped });
+      if ("dropped" in news) await this.noteDropped(news.dropped);
       else {
         const lines = joined([...begun, ...news.lines]);
         begun = lines.at(-1)?.isEnd === false ? lines.splice(-1) : [];
@@ -53,6 +52,16 @@ export class TaskWriter {
       }
     await this.take(begun);
     await this.commit();
+  }
+
+  /** The container is gone, and the end of its log could not be stored. */
+  giveUp(now: string): Promise<void> {
+    return this.noteDropped({ first: this.newest?.last ?? now, last: now });
+  }
+
+  private noteDropped(period: Pick<LogFile, "first" | "last">): Promise<void> {
+    const { store, task } = this;
+    return store.addLoss({ folder: folderOf(task), task, cause: "rotated", ...period });
   }
 
   private async take(lines: readonly PlacedLine[]): Promise<void> {
