@@ -106,8 +106,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const others = { jobs: jobs.commands, volumes, catalog: adapters.catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
-    const { name: maintenance } = maintenanceFramework;
-    const { name: network } = networkFramework;
+    const [maintenance, network] = [maintenanceFramework.name, networkFramework.name];
     return new Map<string, Framework>([
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],

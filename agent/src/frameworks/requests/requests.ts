@@ -81,7 +81,10 @@ export class RequestsFramework implements Framework<RequestsCommands> {
       const alert = errorAlertOf(env);
       if (alert) alerts.set(name, alert);
     }
-    if (alerts.size === 0) return this.standing.clear();
+    if (alerts.size === 0) {
+      this.standing.clear();
+      return;
+    }
     this.lookLater();
     const nodes = new Set([...alerts.keys()].flatMap((name) => this.others.readyOn(name)));
     const counts = await this.others.recentCounts([...nodes]);

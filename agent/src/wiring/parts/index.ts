@@ -10,6 +10,7 @@ import { consulPart } from "./consul";
 import { type EncryptionPart, encryptionPart } from "./encryption";
 import { historyPart } from "./history";
 import { imagesPart } from "./images";
+import { jobOutputPart } from "./job-output";
 import { type LinksPart, linksPart } from "./links";
 import { type LogsPart, logsPart } from "./logs";
 import { metricsPart } from "./metrics";
@@ -52,7 +53,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
     network: network.core,
     setRules: combine([firewall, links]).beforeTaskStarts,
   });
-  const history = historyPart(context, containers);
+  const history = historyPart(context);
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
   return {
@@ -61,6 +62,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       encryption,
       images,
       volumes,
+      jobOutputPart(context, containers),
       history,
       logs,
       backups,

@@ -116,8 +116,7 @@ async function planLoadBalancer(
   const known = allKnown(said) ? said : undefined;
   const config = known ? checkedConfig(asDeployed(known, prior?.haproxy_config)) : UNKNOWN;
   if (known) warnOfExpiry(context, known);
-  if (known && !isUnknown(cluster) && !isUnknown(config))
-    await warnOfRoom(context, { ...known, cluster, haproxy_config: config }, prior);
+  if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
   const changes = prior === undefined || prior.haproxy_config !== config || isUnfinished(context);
   return {
     ...planned,
@@ -144,10 +143,11 @@ async function warnOfRoom(
   planned: LoadBalancerModel,
   prior: LoadBalancerModel | undefined,
 ): Promise<void> {
-  const next = asService(planned);
+  const config = haproxyConfig(asDeployed(planned, prior?.haproxy_config));
+  const next = asService({ ...planned, haproxy_config: config });
   await warnWhereNoPlace(context, next, prior && asService(prior));
   if (prior?.name !== planned.name) return;
-  if (prior.haproxy_config !== planned.haproxy_config || prior.image !== planned.image)
+  if (prior.haproxy_config !== config || prior.image !== planned.image)
     await warnWhereNoSuccessor(
       context,
       next,
