@@ -44,7 +44,8 @@ class Site {
       [reportsVariable]: "",
       COVEY_LOAD_BALANCER: JSON.stringify(this.attributes),
     });
-    const desired = () => ({ services: { front: { name: "front", env: env() } } }) as never;
+    const desired = () =>
+      ({ services: { front: { name: "front", env: env() }, web: { env: {} } } }) as never;
     const master = new RequestsFramework(
       { clock, log: silentLog, after: (...given) => clock.after(...given), desired },
       { recentCounts: this.asked, readyOn: () => [], versionsOf: () => this.versions },
@@ -54,11 +55,16 @@ class Site {
   }
 
   /** Each node serves ten requests a second, and `errors` of those at the first node fail. */
-  async serve(seconds: number, errors: number, balancer = "front"): Promise<string[]> {
+  async serve(
+    seconds: number,
+    errors: number,
+    balancer = "front",
+    service = "web",
+  ): Promise<string[]> {
     for (let second = 0; second < seconds; second++) {
       const failures =
         errors > 0 ? [{ ...failure, atMs: this.clock.wallMs(), id: `id${second}` }] : [];
-      const report = { service: "web", totalMs: 10, buckets: [10] };
+      const report = { service, totalMs: 10, buckets: [10] };
       this.nodes[0]?.add(balancer, { ...report, errors, failures });
       this.nodes[1]?.add(balancer, { ...report, errors: 0, failures: [] });
       await this.clock.advanceSettled(1000);
@@ -91,6 +97,11 @@ test("a new master finds it at its first look, also while the store hangs", asyn
   site.versions = new Promise(() => undefined);
   site.master = site.elect();
   expect(await site.serve(13, 2)).toHaveLength(1);
+});
+
+test("errors at a further port of a service lead to that service's log", async () => {
+  const messages = await new Site().serve(90, 10, "front", "web--admin");
+  expect(messages).toEqual([expect.stringContaining("'covey logs web --grep")]);
 });
 
 test("errors at another load balancer raise nothing", async () => {

@@ -1,6 +1,7 @@
 /** Watches the requests at load balancers with `errorAlert`. Without one, it asks nobody. */
 import type { RaisedProblem, ServiceVersionView } from "../../contract/index";
 import { grouped } from "../../model/groups";
+import { serviceBehind } from "../../model/leads-to";
 import { addedLists, type ErrorAlert, errorAlertOf, recent } from "../../model/requests";
 import { servicesRole } from "../../model/sharing/role";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
@@ -89,7 +90,9 @@ export class RequestsFramework implements Framework<RequestsCommands> {
     const nodes = new Set([...alerts.keys()].flatMap((name) => this.others.readyOn(name)));
     const counts = await this.others.recentCounts([...nodes]);
     const all = findingsIn(counts, alerts).map((found) => {
-      return { found, deploy: this.standing.get(found.service)?.deploy };
+      const service =
+        serviceBehind(found.service, (name) => Object.hasOwn(services, name)) ?? found.service;
+      return { found: { ...found, service }, deploy: this.standing.get(service)?.deploy };
     });
     await withinMs(
       this.host.clock,
