@@ -110,8 +110,10 @@ it("keeps the first cause of a crash loop after its container is gone", async ()
   expect(await place.covey("ended", "crash")).toMatch(
     new RegExp(`${tasks.crash} +h1 .* failed +3`),
   );
-  expect(await place.covey("logs", tasks.crash)).toMatch(
-    /^\(earlier output is missing.*\n3002\n[\d\n]+\n5000\nthe first cause$/,
+  const numbers = Array.from({ length: 5000 }, (_, index) => `${index + 1}\n`).join("");
+  expect(await place.covey("logs", tasks.crash)).toBe(`${numbers}the first cause`);
+  expect(await place.covey("logs", "--grep", "first cause", "-C", "1")).toMatch(
+    /^\S+ crash\S+ h1 - 5000\n\S+ crash\S+ h1 \| the first cause\n$/,
   );
   expect(await place.covey("logs", "crash", "--since", "1d", "--stderr")).toMatch(
     /h1 \| the first cause\n[^]*h1 \| a consequence/,
@@ -148,6 +150,8 @@ it("keeps usage and goes on copying when an agent restarts", async () => {
     await write(tasks.quiet, "/say", words);
     await onNeighbour(words, "instance-output/quiet");
   }
+  const said = await place.covey("logs", tasks.quiet, "--grep", "r");
+  expect(said.match(/(?<=\| ).*/g)).toEqual(["ready", "still here", "last words"]);
   await onNeighbour("quiet=", "usage/h1");
 });
 
@@ -171,6 +175,9 @@ describe("after the death of the host, which was the master", () => {
   });
 
   it("shows the first cause, also in the console's streams", async () => {
+    expect(await place.covey("logs", tasks.crash)).toMatch(
+      /^\(earlier output is missing.*\n3002\n[\d\n]+\n5000\nthe first cause$/,
+    );
     expect(await place.covey("logs", "crash", "--tail", "1")).toContain("h1 | the first cause");
     expect(await text(await open(`/v1/tasks/${tasks.crash}/lines`))).toContain("the first cause");
     let events = "";
