@@ -146,9 +146,12 @@ async function searchFigures(
         goal: 2 * median(fastest.samples),
       });
     }
+  });
+  await sleep(restMs, undefined, { signal });
+  const ofDump = await costsOf("all lines", cluster, async () => {
     figures.push(await dumpFigure(cluster));
   });
-  return [...figures, ...costs];
+  return [...figures, ...costs, ...ofDump];
 }
 
 /** Here every line matches, so the pages are full. */
