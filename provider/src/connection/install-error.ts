@@ -9,7 +9,6 @@ export type InstallField =
   | "docker"
   | "docker_socket"
   | "local"
-  | "logs"
   | "network"
   | "prepare"
   | "runtime"

@@ -53,10 +53,10 @@ export async function checkLogDriver(
   if (!driver) return;
   const refusal = await connection.engine(socket).whyRefused(trialContainer(driver));
   if (refusal === undefined) return;
+  // It names no field, because Terraform would quote that part of the program, with its secrets.
   throw new InstallError(
     "set the log driver",
     `Docker on ${connection.description} refuses the log driver '${driver.name}': ${refusalOfDriver(refusal, driver)}. Correct logs.driver, and deploy again. On that machine, 'docker info' lists the drivers after "Log:". The node was not changed`,
-    "logs",
   );
 }
 
