@@ -37,6 +37,22 @@ export const subjects: readonly Subject[] = [
     tests: "pipeline",
   },
   {
+    sources: [
+      ...agent("node/history/ node/logs/ frameworks/requests/ adapters/haproxy/"),
+      ...provider("resources/load-balancer/"),
+      "docs/guides/diagnose.md",
+    ],
+    tests: "diagnose",
+  },
+  {
+    sources: [
+      ...agent("model/node/log-driver.ts adapters/docker/log-driver.ts node/self-test/log-"),
+      ...provider("resources/node/logs.ts"),
+      "docs/guides/diagnose.md",
+    ],
+    tests: "log-shipping",
+  },
+  {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests:
       "voters all-voters recover keys names paused-master steady-master lab lab-faults chaos dead-server",

@@ -40,6 +40,8 @@ export interface LabClusterOptions {
   readonly backup?: ClusterProps["backup"];
   /** @default none */
   readonly notify?: ClusterProps["notify"];
+  /** @default none */
+  readonly logs?: ClusterProps["logs"];
   /** The attributes of the node on the host of this name. @default none */
   readonly attributes?: (host: string) => Readonly<Record<string, string>>;
 }
@@ -117,6 +119,7 @@ export class LabCluster {
       mesh: "lan",
       ...(this.options.backup && { backup: this.options.backup }),
       ...(this.options.notify !== undefined && { notify: this.options.notify }),
+      ...(this.options.logs && { logs: this.options.logs }),
       ...(firewall && { firewall }),
       ...(this.options.encryption && { encryption: this.options.encryption }),
       ...(this.options.network && { network: this.options.network }),
