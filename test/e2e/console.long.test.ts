@@ -117,6 +117,22 @@ it("a deploy that fails is found, understood and rolled back by clicks alone", a
   await expectShown(page.getByText("Nothing needs attention."));
 });
 
+it("the search finds what ended instances wrote, and goes back without a gap or a repeat", async () => {
+  const page = await open();
+  await visit(page, "/logs?grep=/etc/shop.conf&since=1h");
+  await expectShown(page.getByRole("log").getByText("cannot read /etc/shop.conf"));
+
+  await visit(page, "/logs?name=web&grep=tick&context=30");
+  await button(page, "Show older").click();
+  await expectShown(page.getByText(/^34 matching lines back to/));
+  expect(await page.locator(".passage").count()).toBe(3);
+  for (const passage of await page.locator(".passage").all()) {
+    const lines = await passage.locator(".log-text:has(mark)").allInnerTexts();
+    const ticks = lines.map((line) => Number(line.replace("tick ", "")));
+    expect(ticks).toEqual(ticks.map((_, index) => ticks[0]! + index));
+  }
+});
+
 it("a terminal runs a shell in an instance, and its code is loaded only then", async () => {
   const page = await open();
   const scripts: string[] = [];
@@ -268,6 +284,9 @@ describe("a principal", () => {
     const page = await open(await tokenOf("jo", "operate=jobs"));
     await visit(page, "/services");
     await expectShown(page.getByText("You may not see services"));
+    await visit(page, "/logs");
+    await expectShown(page.getByRole("log").getByText(markup));
+    expect(await page.getByRole("log").getByText("tick").count()).toBe(0);
     await visit(page, "/jobs/loud");
     await expectShown(button(page, "Run now"));
     await covey("principals", "set", "jo", "--may", "read=jobs");
