@@ -34,11 +34,11 @@ export function SearchForm({ fields, onSubmit }: FormProps): VNode {
         <input type="search" placeholder="Exact text, such as a request's id" {...bind("grep")} />
       </label>
       <SourceChoice name={draft.name} scope={draft.scope} onChange={change} />
-      <label>
+      <label class="log-search-time">
         Since
         <input placeholder="e.g. 3d or 9:30" {...bind("since")} />
       </label>
-      <label>
+      <label class="log-search-time">
         Until
         <input placeholder="now" {...bind("until")} />
       </label>

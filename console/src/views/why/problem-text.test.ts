@@ -19,3 +19,12 @@ it.each([
 ])("links '%s' only to a search that means the same", (command, page) => {
   expect(pageOfCommand(command)).toBe(page);
 });
+
+it("gives a second command its own line, and keeps a quoted word in it", () => {
+  const search = "covey logs web --grep 'a+b' --context 30";
+  expect(linesOfProblem(`'covey why web' says why, and '${search}' the app's lines`)).toEqual([
+    ["", "covey why web", " says why,"],
+    ["and ", search, " the app's lines"],
+  ]);
+  expect(pageOfCommand(search)).toContain("grep=a%2Bb&");
+});

@@ -1,12 +1,12 @@
 /** A standing problem is one line of text. A page has room to lay it out. */
 import { links } from "../../route/links";
 
-/** Messages put a command in quotes. */
-const command = /['`](covey [^'`\n]+)['`]/;
+/** Messages put a command in quotes. One of its words may have quotes of its own. */
+const command = /['`](covey(?: (?:'[^' ]+'|[^'` ]+))+)['`]/;
 
 /** Gives each sentence and each item of a list a line, whose parts with an odd index are commands. */
 export function linesOfProblem(message: string): string[][] {
-  return message.split(/\n+|(?<=[.;]) +/).map((line) => line.split(command));
+  return message.split(/\n+|(?<=[.;]) +|(?<=,) (?=and 'covey )/).map((line) => line.split(command));
 }
 
 /** The page that shows what a command prints. undefined: the console has none. */
@@ -19,6 +19,6 @@ export function pageOfCommand(text: string): string | undefined {
   const pairs = options
     .split(" --")
     .slice(1)
-    .map((option) => option.split(" ") as [string, string]);
+    .map((option) => option.replaceAll("'", "").split(" ") as [string, string]);
   return links.logs({ name: name ?? "", ...Object.fromEntries(pairs) });
 }
