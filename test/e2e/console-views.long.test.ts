@@ -250,7 +250,7 @@ describe("a busy site whose requests fail", () => {
     await page.getByRole("link", { name: /Requests fail ads-web/ }).click();
     await expectShown(page.locator(".page-title").getByText("Requests fail"));
     await expectShown(page.getByText("/<b>48213</b>/"));
-    await page.getByRole("link", { name: /^covey logs ads-web/ }).click();
+    await page.getByRole("link", { name: /^covey logs ads-web --grep/ }).click();
     await expectShown(page.getByText("1 matching line in all."));
     const id = await page.getByRole("searchbox").inputValue();
     expect(await page.locator("mark").allInnerTexts()).toEqual([id]);
@@ -260,7 +260,7 @@ describe("a busy site whose requests fail", () => {
       "Traceback (most recent call last):",
     ]);
     expect(lines).toContain("form: <img src=x onerror=alert(1)> and more");
-    await expectShown(page.getByText("'n3' did not answer"));
+    await expectShown(page.getByText("n3 was not searched"));
     await expectShown(page.getByText("for its budget"));
   });
 

@@ -1,5 +1,7 @@
 /** A very busy site on very large nodes, after a bad release and several hasty ones. */
-import { reportedCause } from "../../../src/contract/standing-problem";
+import type { RaisedProblem } from "../../../src/contract/index";
+import { problemOf } from "../../../src/frameworks/requests/problem";
+import { unsearched } from "../../../src/node/logs/gaps";
 import { ClusterWorld } from "../../simulation/cluster-world";
 import { deploy, sized, startAgents, untilAllRun, type LoggedPast, type Scene } from "./scene";
 import { webServer } from "./shop-programs";
@@ -11,15 +13,16 @@ const ids = [
   "e4b09d37-1a58-4c02-b7f9-63a8c5d1e024",
 ] as const;
 
-const message = [
-  "38 % of its requests failed in the last 2 minutes (2280000 of 6000000), after ci deployed image fleet/ads:1.8.",
-  "The last ones:",
-  ...ids.map(
-    (id) => `500 GET ads.example.org/campaigns/<b>48213</b>/report at 10.0.0.3:31004, id ${id};`,
-  ),
-  `'covey logs ads-web --grep ${ids[0]} --since 1d --context 30' shows what the instance wrote.`,
-  "'covey rollback ads-web' returns to the version before",
-].join(" ");
+function failingRequests(atMs: number): RaisedProblem {
+  const request = { atMs, tookMs: 30_000, status: 500, method: "GET", path: "/ads/<b>48213</b>/" };
+  const failures = ids.map((id) => ({ ...request, id }));
+  const counts = { requests: 6_000_000, errors: 2_280_000, withinMs: 120_000 };
+  const release = { version: "22fvmwzyhr78u", image: "fleet/ads:1.2", changed: ["image"] };
+  return problemOf(
+    { ...counts, balancer: "edge", service: "ads-web", failures },
+    { ...release, atMs: atMs - hourMs, by: "ci", state: "replaced" },
+  );
+}
 
 const logged: LoggedPast = {
   incidents: {
@@ -34,7 +37,7 @@ const logged: LoggedPast = {
     ],
   },
   gaps: [
-    { node: "n3", cause: "silent", message: "node 'n3' did not answer" },
+    unsearched("n3", "silent"),
     { node: "n1", cause: "budget", message: "node 'n1' removed lines of 'ads-web' for its budget" },
   ],
 };
@@ -47,15 +50,7 @@ export function incidentScene(): Scene {
     world,
     programOf: () => webServer,
     logged,
-    problems: [
-      {
-        kind: "service",
-        name: web.name,
-        cause: reportedCause("requests-fail"),
-        severity: "error",
-        message,
-      },
-    ],
+    problems: [failingRequests(Date.now() - 6 * hourMs)],
     play: async (nowMs) => {
       world.clock.setWallMs(nowMs - 200 * hourMs);
       await startAgents(world);
