@@ -9,7 +9,7 @@ import { may } from "../../live/session";
 import { links, type LogSearchFields } from "../../route/links";
 import { navigate, queryValue } from "../../route/router";
 import { messageOf } from "../../text/words";
-import { Empty, Page } from "../../ui/page";
+import { Empty, Page, Pending } from "../../ui/page";
 import { SearchForm } from "./form";
 import { questionOf } from "./query";
 import { Results, SearchProblem } from "./results";
@@ -42,19 +42,20 @@ function Search(): VNode {
   };
   const address = links.logs(fields);
   const [repeats, setRepeats] = useState(0);
-  // Nodes answer without a master. Only a scope's search is begun again when its names are known.
+  // Nodes answer without a master, but only the master knows what belongs to a scope.
   const knowsNames = fields.scope === "" || live.services.isKnown;
-  const search = useMemo(() => searchFor(fields), [address, repeats, knowsNames]);
+  const search = useMemo(
+    () => (knowsNames ? searchFor(fields) : undefined),
+    [address, repeats, knowsNames],
+  );
   const submit = (next: LogSearchFields): void =>
     links.logs(next) === address ? setRepeats(repeats + 1) : navigate(links.logs(next));
   return (
     <>
       <SearchForm fields={fields} onSubmit={submit} />
-      {typeof search === "string" ? (
-        <SearchProblem text={search} />
-      ) : (
-        <Results search={search} fields={fields} />
-      )}
+      {search === undefined && <Pending />}
+      {typeof search === "string" && <SearchProblem text={search} />}
+      {search instanceof LogSearch && <Results search={search} fields={fields} />}
     </>
   );
 }
