@@ -18,11 +18,6 @@ export interface LogQuestion extends LogSearchQuery {
 /** Searches all nodes. Both methods throw ControlError if this agent runs too many searches. */
 export interface LogSearch {
   page(question: LogQuestion): Promise<LogPage>;
-  /** The newest `limit` matches, the newest first, or those that were found within `withinMs`. */
-  newest(
-    question: LogQuestion & { readonly limit: number },
-    withinMs: number,
-  ): Promise<readonly FoundLine[]>;
 }
 
 /** What one agent asks another. It travels as JSON, so fields may be added but not changed. */

@@ -20,5 +20,4 @@ export const logSearchRoute: TaskRoute = {
 
 export const noLogSearch: LogSearch = {
   page: () => Promise.resolve({ lines: [], gaps: [], tasks: [] }),
-  newest: () => Promise.resolve([]),
 };

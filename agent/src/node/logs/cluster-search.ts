@@ -7,7 +7,6 @@ import { ControlError } from "../../ports/control";
 import { weekMs } from "../../ports/history";
 import type { Log } from "../../ports/log";
 import type {
-  FoundLine,
   LogGap,
   LogPage,
   LogQuestion,
@@ -65,23 +64,6 @@ export class ClusterSearch implements LogSearch {
       );
     this.searches++;
     return this.gather(question, this.cursorOf(question)).finally(() => this.searches--);
-  }
-
-  async newest(
-    question: LogQuestion & { readonly limit: number },
-    limitMs: number,
-  ): Promise<FoundLine[]> {
-    const { clock } = this.world;
-    const endsAtMs = clock.nowMs() + limitMs;
-    const lines: FoundLine[] = [];
-    let cursor: string | undefined;
-    do {
-      const limit = question.limit - lines.length;
-      const page = await this.page({ ...question, order: "newest", limit, cursor });
-      lines.push(...page.lines);
-      cursor = page.next;
-    } while (cursor !== undefined && lines.length < question.limit && clock.nowMs() < endsAtMs);
-    return lines;
   }
 
   private cursorOf({ cursor, order }: LogQuestion): Cursor {

@@ -256,9 +256,11 @@ describe("searching", () => {
   it("finds the newest matches, and refuses a search beyond the limit at once", async () => {
     const log = bench.n2.run(web);
     for (const text of ["a", "b", "c"]) log.write(text);
-    const searches = Array.from({ length: 64 }, () => bench.search.newest({ limit: 2 }, 1000));
+    const searches = Array.from({ length: 64 }, () =>
+      bench.search.page({ order: "newest", limit: 2 }),
+    );
     await expect(bench.search.page({})).rejects.toThrow("runs 64 searches");
-    expect((await Promise.all(searches))[63]).toMatchObject([{ text: "c" }, { text: "b" }]);
+    expect((await Promise.all(searches))[63]?.lines).toMatchObject([{ text: "c" }, { text: "b" }]);
     expect((await bench.find()).lines).toHaveLength(3);
   });
 });

@@ -10,11 +10,9 @@ import { LogCollector } from "../../node/logs/log-collector";
 import { LogStore } from "../../node/logs/log-store";
 import { NodeSearch } from "../../node/logs/node-search";
 import type { Containers } from "../../ports/containers";
-import type { LogSearch } from "../../ports/log-search";
 import type { NodePart, PartContext } from "../part";
 
 export interface LogsPart extends NodePart {
-  readonly search: LogSearch;
   readonly beforeRemoval: (container: string) => Promise<void>;
 }
 
@@ -47,7 +45,6 @@ export function logsPart(
       name === world.self ? own.answer(question) : client.call(name, "search", question),
   });
   return {
-    search,
     beforeRemoval: (container) => collector.beforeRemoval(container),
     services: [serve(logService, { search: (question) => own.answer(question) })],
     api: { logSearch: search },

@@ -22,7 +22,7 @@ export function pastLogs(scene: Scene): LogSearch {
     const more = end < all.length && { next: `${end}~~`, reached: lines.at(-1)?.time };
     return Promise.resolve({ lines, ...more, gaps: scene.logged?.gaps ?? [], tasks: [] });
   };
-  return { page, newest: async (question) => (await page(question)).lines };
+  return { page };
 }
 
 function outputsOf({ world, programOf, logged }: Scene, nowMs: number): Map<string, Line[]> {
