@@ -15,6 +15,8 @@ export interface Finding extends Failing {
 const pathMost = 60;
 /** The search finds a longer id by its beginning. */
 const idMost = 64;
+/** Python names the error only at the end of a traceback, which a framework makes long. */
+const contextLines = 100;
 const changesMost = 60;
 /** The clocks of the load balancer's node and of the instance's node may differ. */
 const margin = { searchMs: 300_000, readMs: 2000 } as const;
@@ -42,7 +44,9 @@ export function problemOf(found: Finding, deploy: ServiceVersionView | undefined
 }
 
 function deployText({ version, atMs, by, changed }: ServiceVersionView): string {
-  const what = changed.length > 0 ? `, which changed ${cut(changed.join(", "), changesMost)}` : "";
+  // Programs write `files` and `secrets` without this word.
+  const props = changed.map((path) => path.replace(/^provision\./, ""));
+  const what = changed.length > 0 ? `, which changed ${cut(props.join(", "), changesMost)}` : "";
   return `version ${version} at ${timeOf(atMs)}${by === undefined ? "" : ` by ${by}`}${what}`;
 }
 
@@ -59,7 +63,7 @@ function adviceFor({ balancer, service }: Finding, failure: FailedRequest): stri
   if (status === 503 && cause !== undefined)
     return `${ofRequest}, and 'covey why ${service}' the state of the instances`;
   const then = `--since ${timeOf(atMs - margin.readMs)} --until ${timeOf(atMs + tookMs + margin.readMs + 1000)}`;
-  return `${ofRequest}, and 'covey logs ${service} ${search} --context 30' the app's output about it. If the app logs no request ids, use 'covey logs ${service} ${then}'`;
+  return `${ofRequest}, and 'covey logs ${service} ${search} --context ${contextLines}' the app's output about it. If the app logs no request ids, use 'covey logs ${service} ${then}'`;
 }
 
 function timeOf(wallMs: number): string {

@@ -28,7 +28,7 @@ class Site {
   readonly asked = jest.fn(() => Promise.resolve(this.nodes.flatMap((node) => node.all())));
   versions = Promise.resolve([
     deploy("v2", startMs, "instances"),
-    deploy("v2", startMs - 60_000, "image"),
+    deploy("v2", startMs - 60_000, "image", "provision.files"),
     deploy("v1", 0),
   ]);
   attributes: object = { error_alert: { percent: 2, min_errors: 10 } };
@@ -78,7 +78,7 @@ test("lasting errors are a problem with the deploy, the last requests and the co
   expect(await site.serve(60, 2)).toEqual([]);
   expect(await site.serve(20, 2)).toMatchInlineSnapshot(`
    [
-     "10 % of its requests fail: 160 of 1600 in the last 1 min 30 s. The deploy before them was version v2 at 2026-01-01T11:59:00Z, which changed image. The last one was GET /cart with 500 at 2026-01-01T12:01:19Z (id id19). 'covey logs front --grep id19 --since 2026-01-01T11:56:19Z' shows that request, and 'covey logs web --grep id19 --since 2026-01-01T11:56:19Z --context 30' the app's output about it. If the app logs no request ids, use 'covey logs web --since 2026-01-01T12:01:17Z --until 2026-01-01T12:01:22Z'. Earlier ones: GET /cart with 500 at 2026-01-01T12:01:18Z (id id18); GET /cart with 500 at 2026-01-01T12:01:17Z (id id17)",
+     "10 % of its requests fail: 160 of 1600 in the last 1 min 30 s. The deploy before them was version v2 at 2026-01-01T11:59:00Z, which changed image, files. The last one was GET /cart with 500 at 2026-01-01T12:01:19Z (id id19). 'covey logs front --grep id19 --since 2026-01-01T11:56:19Z' shows that request, and 'covey logs web --grep id19 --since 2026-01-01T11:56:19Z --context 100' the app's output about it. If the app logs no request ids, use 'covey logs web --since 2026-01-01T12:01:17Z --until 2026-01-01T12:01:22Z'. Earlier ones: GET /cart with 500 at 2026-01-01T12:01:18Z (id id18); GET /cart with 500 at 2026-01-01T12:01:17Z (id id17)",
    ]
   `);
 });
