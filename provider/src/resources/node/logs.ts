@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { type RawAgentConfig, refusalOfDriver, trialContainer } from "@covey/agent/contract";
 import { type Connection, InstallError } from "../../connection";
+import type { OperationContext } from "../../plugin";
 import { allKnown } from "../known";
-import type { Context } from "./engine-of";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 type Logs = NodeModel["logs"] | undefined;
@@ -31,7 +31,11 @@ export function logsModel({ logs }: Pick<RawAgentConfig, "logs">): NodeModel["lo
 }
 
 /** The summary names no node, so that Terraform folds the warnings of many nodes into one. */
-export function planLogs(context: Context, { logs }: NodePlan, prior: NodeModel | undefined): void {
+export function planLogs(
+  context: OperationContext,
+  { logs }: NodePlan,
+  prior: NodeModel | undefined,
+): void {
   if (!prior || !allKnown(logs) || isDeepStrictEqual(driverOf(logs), driverOf(prior.logs))) return;
   const list = logs?.driver ? " After the deploy, 'covey problems' names those services." : "";
   context.diagnostics.warn(
