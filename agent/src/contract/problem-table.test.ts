@@ -17,6 +17,7 @@ it("gives a cause without a row the rule of its kind, and its types admit only a
       beginsAfterMs: 60_000,
       endsAfterMs: 90_000,
       rediscoveryMs: 360_000,
+      messageMost: 500,
       ofLostNode: "maybe",
     });
 });

@@ -64,7 +64,8 @@ describeWith("docker", engineProbe, "the week of logs on a real engine", () => {
     );
   }
 
-  const kept = () => textsOf(weekLines(part.search, { task: spec.id }, all));
+  const search = () => part.api!.logSearch!;
+  const kept = () => textsOf(weekLines(search(), { task: spec.id }, all));
 
   beforeAll(() => buildTestImage());
   afterEach(async () => {
@@ -96,7 +97,7 @@ describeWith("docker", engineProbe, "the week of logs on a real engine", () => {
       await kept();
     }
     const own = await engine.output().lines(spec.id, all, new AbortController().signal);
-    const earlier = (until: string) => weekLines(part.search, { task: spec.id, until }, all);
+    const earlier = (until: string) => weekLines(search(), { task: spec.id, until }, all);
     expect(await textsOf(withEarlier(own!, earlier))).toEqual(numbers(2800));
     await part.stop?.({ leave: false });
     await print(padded(2801, 7000), 7000);

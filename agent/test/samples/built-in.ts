@@ -15,6 +15,7 @@ export const builtInNames = builtInFrameworks
         "owners",
         "network",
         "domains",
+        "requests",
       ].includes(name),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));
