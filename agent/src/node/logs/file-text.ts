@@ -8,10 +8,12 @@ export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "s
 }
 
 const timeLength = headBytes - " stdout F ".length;
+const escape = "\x1b";
+const colours = new RegExp(`${escape}\\[[\\d;]*m`, "g");
 
 /**
  * The text of one file, in which an offset names the line that begins there. The text is searched as
- * a whole and without a regular expression, so the time depends only on its length.
+ * a whole and for no pattern, so the time depends only on its length.
  */
 export class FileText {
   /** The oldest first. */
@@ -25,8 +27,10 @@ export class FileText {
     this.encoding = ignoreCase && Buffer.byteLength(grep) > grep.length ? "utf8" : "latin1";
     this.text = data.toString(this.encoding, 0, data.lastIndexOf("\n") + 1);
     const wanted = Buffer.from(grep).toString(this.encoding);
-    if (ignoreCase) this.find(folded(this.text), folded(wanted), filter);
-    else this.find(this.text, wanted, filter);
+    // People search for what they see, which may span a change of colour.
+    const seen = grep && this.text.includes(escape) ? this.text.replaceAll(colours, "") : this.text;
+    const found = ignoreCase ? linesWith(folded(seen), folded(wanted)) : linesWith(seen, wanted);
+    this.choose(seen.length === this.text.length ? found : this.sameLines(seen, found), filter);
   }
 
   timeAt(offset: number): string {
@@ -59,20 +63,35 @@ export class FileText {
     return this.text.startsWith("stdout", offset + timeLength + 1) ? "stdout" : "stderr";
   }
 
-  private find(text: string, wanted: string, { since, until, stream = "both" }: LineFilter): void {
-    for (let from = headBytes; from < text.length;) {
-      const at = text.indexOf(wanted, from);
-      if (at === -1) return;
-      const offset = text.lastIndexOf("\n", at - 1) + 1;
-      from = offset + headBytes;
-      // The time and the stream are no part of what the task wrote.
-      if (at < from) continue;
-      from = text.indexOf("\n", at) + 1 + headBytes;
+  /** Translates rising offsets from a text with shorter lines. */
+  private *sameLines(other: string, offsets: Iterable<number>): Generator<number> {
+    let [own, at] = [0, 0];
+    for (const offset of offsets) {
+      for (; at < offset; at = other.indexOf("\n", at) + 1) own = this.text.indexOf("\n", own) + 1;
+      yield own;
+    }
+  }
+
+  private choose(offsets: Iterable<number>, { since, until, stream = "both" }: LineFilter): void {
+    for (const offset of offsets) {
       const time = this.timeAt(offset);
       if (time >= until) return;
       if (time >= since && (stream === "both" || stream === this.streamAt(offset)))
         this.matches.add(offset);
     }
+  }
+}
+
+function* linesWith(text: string, wanted: string): Generator<number> {
+  for (let from = headBytes; from < text.length;) {
+    const at = text.indexOf(wanted, from);
+    if (at === -1) return;
+    const offset = text.lastIndexOf("\n", at - 1) + 1;
+    from = offset + headBytes;
+    // The time and the stream are no part of what the task wrote.
+    if (at < from) continue;
+    from = text.indexOf("\n", at) + 1 + headBytes;
+    yield offset;
   }
 }
 

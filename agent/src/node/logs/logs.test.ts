@@ -206,6 +206,15 @@ describe("searching", () => {
     expect((await bench.find(question)).texts).toEqual(tasks);
   });
 
+  it("finds a text across changes of colour, and nothing in their codes", async () => {
+    const texts = ["\x1b[31mslow\x1b[0m", "\x1b[3mUser\x1b[0m\x1b[2;1m=42", "User=42 took 31ms"];
+    const log = bench.n1.run(web);
+    for (const text of texts) log.write(text);
+    for (const question of [{ grep: "User=42" }, { grep: "user=42", ignoreCase: true }])
+      expect((await bench.find(question)).texts).toEqual(texts.slice(1));
+    expect((await bench.find({ grep: "31m" })).texts).toEqual(texts.slice(2));
+  });
+
   it("takes the context from the same task, across its files", async () => {
     const [log, other] = [bench.n1.run(web), bench.n1.run("web.v1.b")];
     for (const text of ["1", "2", "3", "hit", "4", "hit", "5"]) {
