@@ -102,6 +102,10 @@ it.each([
   [["--until", "1h", "-f"], "leave out --follow or --until"],
   [["--since", "1d", "--until", "2d"], "must be before --until"],
   [["--grep", "x".repeat(251)], "at most 250 characters"],
+  [["--grep", "y", "--grep", "x"], "takes one text"],
+  [["--since", "Jan 3 18:00"], "must be a time such as"],
+  [["--since", "5"], "must be a time such as"],
+  [["--since", "3600"], "must be a time such as"],
   [["--grep", "a\nb"], "must be one line"],
   [["--grep", "x", "-C", "201"], "200"],
 ])("says why it shows nothing (%#)", async (words, why) => {

@@ -37,7 +37,11 @@ export function addLogsOptions(command: Command): Command {
       pointInTime,
     )
     .option("--until <time>", "only output before then, in the forms of --since", pointInTime)
-    .option("--grep <text>", "search the last week for lines with this text, which is no pattern")
+    .option(
+      "--grep <text>",
+      "search the last week for lines with this text, which is no pattern",
+      onlyText,
+    )
     .option("-i, --ignore-case", "with --grep: upper and lower case are the same")
     .option("-C, --context <lines>", "with --grep: also the task's lines around each match", lines)
     .option("--stdout", "only stdout")
@@ -218,6 +222,11 @@ async function* words(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string>
   yield decoder.decode();
 }
 
+function onlyText(text: string, earlier: string | undefined): string {
+  if (earlier === undefined) return text;
+  throw new InvalidArgumentError("A search takes one text: pipe its output to grep for another.");
+}
+
 function lines(text: string): number {
   if (/^\d{1,7}$/.test(text)) return Number(text);
   throw new InvalidArgumentError("It must be a number of lines.");
@@ -228,8 +237,9 @@ const units: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_0
 /** Returns the time as ISO 8601. */
 export function pointInTime(text: string): string {
   const [, amount, unit = ""] = /^(\d{1,6})([smhd])$/.exec(text) ?? [];
-  const atMs =
-    amount === undefined ? Date.parse(text) : Date.now() - Number(amount) * (units[unit] ?? 0);
+  // Without a year, Date.parse takes "5" or "Jan 3 18:00" for a day in 2001.
+  const dateMs = /(?<!\d)\d{4}(?!\d)/.test(text) && /\D/.test(text) ? Date.parse(text) : NaN;
+  const atMs = amount === undefined ? dateMs : Date.now() - Number(amount) * (units[unit] ?? 0);
   if (Number.isNaN(atMs))
     throw new InvalidArgumentError(
       "It must be a time such as 10s, 5m, 2h, 1d, or 2026-03-01T12:00:00Z.",
