@@ -9,6 +9,7 @@ import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineOptions } from "../engine/engine-calls";
 import { decodeSpec, label } from "../spec-label";
 import { engineLog, untilBreak } from "./engine-log";
+import { withoutHangingTails } from "./hanging-tails";
 import { readNews } from "./read-log";
 import { fullTime } from "./timed-frames";
 
@@ -45,7 +46,7 @@ export function connectGrowingLogs(options: EngineOptions): OpenGrowingLog {
   return async (id) => {
     const info = await withLog(connection, id);
     if (!info) return undefined;
-    const log = engineLog(connection, info);
+    const log = withoutHangingTails(engineLog(connection, info));
     const { framework } = decodeSpec(info.Config.Labels[label.spec] ?? "", []);
     const { LogPath: file } = info;
     const created = fullTime(info.Created);
