@@ -13,7 +13,7 @@ export interface Finding extends Failing {
 }
 
 const pathMost = 60;
-/** The search finds a longer id by its beginning. */
+/** The search finds a longer id by a part of it. */
 const idMost = 64;
 /** Python names the error only at the end of a traceback, which a framework makes long. */
 const contextLines = 100;
@@ -57,13 +57,22 @@ function failureText({ method, path, status, atMs, id, cause }: FailedRequest): 
 
 function adviceFor({ balancer, service }: Finding, failure: FailedRequest): string {
   const { id, atMs, tookMs, status, cause } = failure;
-  // The encoded id is one word for a shell, but `~`, `=` and `-` have a meaning at its beginning.
-  const search = `--grep ${id.slice(0, idMost).replace(/^[~=-]+(?=.)/, "")} --since ${timeOf(atMs - margin.searchMs)}`;
+  const search = `--grep ${searchedPart(id)} --since ${timeOf(atMs - margin.searchMs)}`;
   const ofRequest = `'covey logs ${balancer} ${search}' shows that request`;
   if (status === 503 && cause !== undefined)
     return `${ofRequest}, and 'covey why ${service}' the state of the instances`;
   const then = `--since ${timeOf(atMs - margin.readMs)} --until ${timeOf(atMs + tookMs + margin.readMs + 1000)}`;
   return `${ofRequest}, and 'covey logs ${service} ${search} --context ${contextLines}' the app's output about it. If the app logs no request ids, use 'covey logs ${service} ${then}'`;
+}
+
+/**
+ * The app logs the id as it came, so only a part without encoded characters stands in both logs. That
+ * is one word for a shell, unless it begins with a sign such as `~`.
+ */
+function searchedPart(id: string): string {
+  const parts = id.split(/%[\dA-F]{2}/).map((part) => part.replace(/^\W+/, ""));
+  const [longest] = parts.filter(Boolean).sort((a, b) => b.length - a.length);
+  return (longest ?? id).slice(0, idMost);
 }
 
 function timeOf(wallMs: number): string {

@@ -117,6 +117,17 @@ test("without errorAlert the problem ends, and the master asks no node", async (
   expect(site.asked).not.toHaveBeenCalled();
 });
 
+test.each([
+  ["Root=1-5759e988%3BSampled=1", "Root=1-5759e988"],
+  ["%7C4bf92f35.00f067aa.", "4bf92f35.00f067aa."],
+  ["~root%20a", "root"],
+  ["--follow", "follow"],
+])("the client's id %s is searched as %s, which both logs have", (id, part) => {
+  const found = { balancer: "front", service: "web", requests: 1, errors: 1, withinMs: 0 };
+  const { message } = problemOf({ ...found, failures: [{ ...failure, id }] }, undefined);
+  expect(message.match(/(?<=--grep )\S+/g)).toEqual([part, part]);
+});
+
 test("an alert has room for all commands, with the longest names and texts", () => {
   const [name, text] = ["n".repeat(63), "%20".repeat(300)];
   const long = {
