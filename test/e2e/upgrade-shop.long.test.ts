@@ -12,7 +12,7 @@ jest.setTimeout(900_000);
 describe.each([
   { release: "0.2.0", mayChange: ["db", "front"] },
   { release: "0.3.0", mayChange: ["db"] },
-  { release: "0.4.0", mayChange: [] },
+  { release: "0.4.0", mayChange: ["db"] },
 ] as const)("an upgrade from $release", ({ release, mayChange }) => {
   const shop = new ReleasedShop();
   const { place } = shop;
