@@ -88,6 +88,21 @@ const leftOutOfAgent: readonly LeftOut[] = [
     because: "fastify needs it only for `inject`, which is for tests",
     stub: throws,
   },
+  {
+    filter: /[\\/]semver[\\/]index\.js$/,
+    because: "fastify needs it only for plugins that ask for a version, and the agent has none",
+    stub: throws,
+  },
+  {
+    filter: /@fastify[\\/]proxy-addr[\\/]/,
+    because: "fastify needs it only for its option `trustProxy`, which the API does not set",
+    stub: throws,
+  },
+  {
+    filter: /@opentelemetry[\\/]api[\\/]/,
+    because: "prom-client needs it only for exemplars, which the agent does not serve",
+    stub: throws,
+  },
 ];
 
 /** The programs in `covey`, and the large libraries and files that most processes do not need. */
