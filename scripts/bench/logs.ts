@@ -30,10 +30,11 @@ const spanMs = 6 * 86_400_000;
 /** One line of each task has it. */
 const wanted = "id=7f3c9a1e5b2d4c68";
 const restMs = 30_000;
-const sampleMs = 20_000;
+/** An agent does some of its work once a minute. */
+const sampleMs = 60_000;
 const deadlineMs = 120_000;
 /** The goals for an idle agent allow this much for the noise of the measurement. */
-const noise = { memory: 1.03, processor: 1.1 } as const;
+const noise = { memory: 1.01, processor: 1.1 } as const;
 
 /** The searched gibibyte is what the tasks wrote, without the times and before compression. */
 export async function runLogsBench(rounds: number): Promise<Figure[]> {
@@ -44,8 +45,8 @@ export async function runLogsBench(rounds: number): Promise<Figure[]> {
       ...(await searchFigures(cluster, rounds, signal)),
       ...(await floodFigures(cluster, signal)),
     ])),
-    ...(await withAgents({ net: 2, count: 1 }, (today) =>
-      withAgents({ net: 3, count: 1, bundle: earlier }, (before) =>
+    ...(await withAgents({ net: 2, count: 3 }, (today) =>
+      withAgents({ net: 3, count: 3, bundle: earlier }, (before) =>
         idleFigures([today, before], rounds, signal),
       ),
     )),
@@ -198,7 +199,7 @@ async function floodFigures(cluster: LocalAgents, signal: AbortSignal): Promise<
   await sleep(restMs, undefined, { signal });
   const costs = await costsOf("flood", cluster, async () => {
     await runOnFirst(cluster, 1, ["yes", "x".repeat(lineBytes)]);
-    samples.push(await processorPercent(cluster, 3 * sampleMs, signal));
+    samples.push(await processorPercent(cluster, sampleMs, signal));
   });
   return [
     { name: "flood: the agent's processor", unit: "% of a core", samples, goal: 25 },
@@ -239,11 +240,17 @@ async function idleFigures(
 ): Promise<Figure[]> {
   const measure = async (cluster: LocalAgents) => {
     const costs = { memory: new Array<number>(), processor: new Array<number>() };
+    // Two processes of one program differ by more than the two versions do.
+    const pids = ["n1", "n2", "n3"].map((name) => cluster.pid(name));
+    const meanOf = (read: (pid: number) => number): number =>
+      pids.reduce((sum, pid) => sum + read(pid), 0) / pids.length;
     await runOnFirst(cluster, tasks, ["sh", "-c", "echo up; exec sleep 1d"]);
     await sleep(2 * restMs, undefined, { signal });
     while (costs.memory.length < rounds) {
-      costs.processor.push(await processorPercent(cluster, sampleMs, signal));
-      costs.memory.push(residentMb(cluster.pid("n1")));
+      const beforeMs = meanOf(exactProcessorMs);
+      await sleep(sampleMs, undefined, { signal });
+      costs.processor.push((100 * (meanOf(exactProcessorMs) - beforeMs)) / sampleMs);
+      costs.memory.push(meanOf(residentMb));
     }
     return costs;
   };
