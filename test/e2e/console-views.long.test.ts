@@ -255,7 +255,7 @@ describe("a busy site whose requests fail", () => {
     const id = await page.getByRole("searchbox").inputValue();
     expect(await page.locator("mark").allInnerTexts()).toEqual([id]);
     const lines = await page.locator(".log-text").allInnerTexts();
-    expect(lines.slice(30, 32)).toEqual([
+    expect(lines.slice(100, 102)).toEqual([
       `ERROR request ${id} failed`,
       "Traceback (most recent call last):",
     ]);
