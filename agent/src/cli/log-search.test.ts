@@ -49,6 +49,11 @@ it("lets no text command the terminal, also in JSON", async () => {
   expect(JSON.parse(json)).toMatchObject({ text });
 });
 
+it("drops the codes that programs write beside colours", async () => {
+  await ended("web.v1.a", ["\x1b[?1h\x1b=\x1b[38:5:9m\x1b[Kerror:\x1b(B\x1b[m\x1b[K no file"]);
+  expect(await out("--grep", "error")).toBe(`${time} web.v1.a n2 | error: no file\n`);
+});
+
 it("searches a removed scope, one of its services, a run, or the last matches", async () => {
   for (const task of ["pr-db.v1.a", "pr-web.v1.a", "report.r1.0.1", "web.v1.a"])
     await ended(task, ["x"]);

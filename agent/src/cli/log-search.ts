@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type ApiClient, ApiError, type CallOptions } from "../contract/index";
 import { pagesOf } from "../contract/log-pages";
 import type { FoundLine, KeptLine, LogPage, LogSearchQuery } from "../contract/log-search";
+import { withoutTerminalCodes } from "../model/terminal-codes";
 import { UsageError } from "./usage-error";
 
 type Tell = (sentence: string) => void;
@@ -158,10 +159,9 @@ class MatchText {
 
 /** Control characters but the tab, and the characters that reorder text or end a line. */
 const controls = /(?!\t)[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
-const colours = /\p{Cc}(?<!\s)\[[\d;]*m/gu;
 
 function rowOf(line: KeptLine, match: FoundLine): string {
-  const text = line.text.replace(/\r$/, "").replaceAll(colours, "").replaceAll(controls, escaped);
+  const text = withoutTerminalCodes(line.text).replace(/\r$/, "").replaceAll(controls, escaped);
   const sign = line === match ? "|" : "-";
   return `${line.time.slice(0, -7)}Z ${match.task} ${match.node} ${sign} ${text}\n`;
 }

@@ -1,3 +1,4 @@
+import { withoutTerminalCodes } from "../../model/terminal-codes";
 import type { KeptLine, LogQuestion } from "../../ports/log-search";
 import { headBytes } from "./task-writer";
 
@@ -8,8 +9,6 @@ export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "s
 }
 
 const timeLength = headBytes - " stdout F ".length;
-const escape = "\x1b";
-const colours = new RegExp(`${escape}\\[[\\d;]*m`, "g");
 
 /**
  * The text of one file, in which an offset names the line that begins there. The text is searched as
@@ -28,7 +27,7 @@ export class FileText {
     this.text = data.toString(this.encoding, 0, data.lastIndexOf("\n") + 1);
     const wanted = Buffer.from(grep).toString(this.encoding);
     // People search for what they see, which may span a change of colour.
-    const seen = grep && this.text.includes(escape) ? this.text.replaceAll(colours, "") : this.text;
+    const seen = grep ? withoutTerminalCodes(this.text) : this.text;
     const found = ignoreCase ? linesWith(folded(seen), folded(wanted)) : linesWith(seen, wanted);
     this.choose(seen.length === this.text.length ? found : this.sameLines(seen, found), filter);
   }

@@ -215,6 +215,19 @@ describe("searching", () => {
     expect((await bench.find({ grep: "31m" })).texts).toEqual(texts.slice(2));
   });
 
+  it.each([
+    ["gcc and grep", "\x1b[01;31m\x1b[K"],
+    ["tput sgr0", "\x1b(B\x1b[m"],
+    ["a colour with colons", "\x1b[38:5:196m"],
+    [".NET", "\x1b[?1h\x1b="],
+    ["a progress bar", "\x1b[?25l\x1b7\x1b[2K\x1b[1G\x1b8"],
+  ])("finds a text across the terminal codes of %s", async (_, code) => {
+    const texts = ["cut off \x1b[1;", `${code}error:${code} no file`];
+    const log = bench.n1.run(web);
+    for (const text of texts) log.write(text);
+    expect((await bench.find({ grep: "error: no" })).texts).toEqual(texts.slice(1));
+  });
+
   it("takes the context from the same task, across its files", async () => {
     const [log, other] = [bench.n1.run(web), bench.n1.run("web.v1.b")];
     for (const text of ["1", "2", "3", "hit", "4", "hit", "5"]) {
