@@ -22,12 +22,14 @@ export class FileText {
 
   constructor(data: Buffer, filter: LineFilter) {
     const { grep = "", ignoreCase = false } = filter;
+    const isAscii = Buffer.byteLength(grep) === grep.length;
     // Decoding takes longer than searching, and only the case of letters beyond ASCII needs it.
-    this.encoding = ignoreCase && Buffer.byteLength(grep) > grep.length ? "utf8" : "latin1";
+    this.encoding = ignoreCase && !isAscii ? "utf8" : "latin1";
     this.text = data.toString(this.encoding, 0, data.lastIndexOf("\n") + 1);
-    const wanted = Buffer.from(grep).toString(this.encoding);
+    const read = isAscii ? String : unescaper(grep, this.encoding);
+    const wanted = read(Buffer.from(grep).toString(this.encoding));
     // People search for what they see, which may span a change of colour.
-    const seen = grep ? withoutTerminalCodes(this.text) : this.text;
+    const seen = grep ? read(withoutTerminalCodes(this.text)) : this.text;
     const found = ignoreCase ? linesWith(folded(seen), folded(wanted)) : linesWith(seen, wanted);
     this.choose(seen.length === this.text.length ? found : this.sameLines(seen, found), filter);
   }
@@ -92,6 +94,21 @@ function* linesWith(text: string, wanted: string): Generator<number> {
     from = text.indexOf("\n", at) + 1 + headBytes;
     yield offset;
   }
+}
+
+/** One character beyond ASCII, as the JSON of Python and PHP writes it, or as a URL has it. */
+const escapes =
+  /\\ud[89ab][\da-f]{2}\\ud[c-f][\da-f]{2}|\\u(?!00[0-7])[\da-f]{4}|%[c-f][\da-f](?:%[89ab][\da-f]){1,3}/gi;
+
+/** Unescapes only the characters of `grep`, in both cases, because decoding all would take long. */
+function unescaper(grep: string, encoding: BufferEncoding): (text: string) => string {
+  const signs = new Map<string, string>();
+  for (const sign of grep + grep.toUpperCase() + grep.toLowerCase()) {
+    const [bytes, units] = [Buffer.from(sign), Buffer.from(sign, "utf16le").swap16()];
+    signs.set(bytes.toString("hex").replaceAll(/../g, "%$&"), bytes.toString(encoding));
+    signs.set(units.toString("hex").replaceAll(/.{4}/g, "\\u$&"), bytes.toString(encoding));
+  }
+  return (text) => text.replaceAll(escapes, (escape) => signs.get(escape.toLowerCase()) ?? escape);
 }
 
 /** Keeps all offsets: only the dotted I grows in lower case. A sigma has another form at a word's end. */

@@ -228,6 +228,22 @@ describe("searching", () => {
     expect((await bench.find({ grep: "error: no" })).texts).toEqual(texts.slice(1));
   });
 
+  it.each([
+    ["Müller", "M\\u00fcller"],
+    ["Müller", "M\\u00FCller"],
+    ["内部", "\\u5185\\u90e8"],
+    ["a😀", "a\\ud83d\\ude00"],
+    ["/café/内😀", "/caf%C3%A9/%e5%86%85%F0%9F%98%80"],
+    ["é%C3%A9", "%C3%A9é"],
+  ])("finds %s also as %s", async (grep, escaped) => {
+    const texts = ["\\u000a %0A \\ud83d %C3 %FF%80 \\u00f", `1 ${escaped}`, "other", `2 ${grep}`];
+    const log = bench.n1.run(web);
+    for (const text of texts) log.write(text);
+    for (const question of [{ grep }, { grep: grep.toUpperCase(), ignoreCase: true }])
+      expect((await bench.find(question)).texts).toEqual([texts[1], texts[3]]);
+    expect((await bench.find({ grep: escaped })).texts).toContain(texts[1]);
+  });
+
   it("takes the context from the same task, across its files", async () => {
     const [log, other] = [bench.n1.run(web), bench.n1.run("web.v1.b")];
     for (const text of ["1", "2", "3", "hit", "4", "hit", "5"]) {
