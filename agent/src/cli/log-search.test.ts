@@ -1,3 +1,4 @@
+import timers from "node:timers/promises";
 import { CommandLine } from "../../test/benches/command-line";
 import { LogsBench } from "../../test/benches/logs-bench";
 import { ThreeAgents } from "../../test/benches/three-agents";
@@ -99,6 +100,44 @@ it("follows a search without showing a line twice", async () => {
   log.write("x 3");
   expect(await next()).toEqual(["x 3"]);
 });
+
+it.each(["dead", "silent"] as const)(
+  "follows a search through the minutes in which a node is %s",
+  async (cause) => {
+    bench.clock.setWallMs(Date.now());
+    const now = jest.spyOn(Date, "now").mockImplementation(() => bench.clock.wallMs());
+    const sleep = jest.spyOn(timers, "setTimeout").mockResolvedValue(undefined);
+    const logs = [bench.n1.run("web.v1.a"), bench.n2.run("web.v1.b")];
+    const answer = jest.spyOn(bench.n2.agent.search, "answer");
+    const tell = jest.fn();
+    const searchLogsOf = jest.fn((query: LogSearchQuery) => bench.search.page(query));
+    const pages = new LogPages({ searchLogs: searchLogsOf }, {}, tell);
+    const shown = searchLogs(pages, { grep: "x" }, { follow: true }, tell);
+    const minute = async (text: string) => {
+      for (const log of logs) log.write(text);
+      bench.clock.advance(1);
+      const lines = String((await shown.next()).value).match(/n\d \| x\d/g);
+      bench.clock.advance(60_000);
+      return lines?.join();
+    };
+    try {
+      expect(await minute("x1")).toBe("n1 | x1,n2 | x1");
+      if (cause === "dead") bench.members[1] = member("n2", "dead");
+      else answer.mockRejectedValue(new Error("unreachable"));
+      for (const text of ["x2", "x3", "x4"]) expect(await minute(text)).toBe(`n1 | ${text}`);
+      bench.members[1] = member("n2");
+      answer.mockRestore();
+      expect(await minute("x5")).toBe("n1 | x5");
+      expect(await minute("x6")).toBe("n2 | x2,n2 | x3,n2 | x4,n2 | x5,n1 | x6,n2 | x6");
+      expect(tell).toHaveBeenLastCalledWith(expect.stringContaining("n2 answers again"));
+      expect(await minute("x7")).toBe("n1 | x7,n2 | x7");
+      const sinceMs = Date.parse(searchLogsOf.mock.lastCall?.[0].since ?? "");
+      expect(Date.now() - sinceMs).toBeLessThan(180_000);
+    } finally {
+      for (const spy of [now, sleep]) spy.mockRestore();
+    }
+  },
+);
 
 it.each([
   [["web", "--grep", "y"], "no line matches"],

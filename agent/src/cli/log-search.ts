@@ -88,22 +88,59 @@ export async function* searchLogs(
   tell: Tell,
 ): AsyncGenerator<Uint8Array> {
   const text = new MatchText(json);
+  const absences = new Absences(tell);
   let roundMs = Date.now();
   let floorMs = query.since === undefined ? 0 : Date.parse(query.since);
-  if (tail === undefined) for await (const { lines } of pages.of(query)) yield text.of(lines);
+  const first = (asked: LogSearchQuery) => absences.round(floorMs, () => pages.of(asked));
+  if (tail === undefined) for await (const lines of first(query)) yield text.of(lines);
   else {
-    const lines = await lastMatches(pages, query, tail);
+    const lines = await lastMatches(first, query, tail);
     text.floor = lines[0]?.time ?? new Date(roundMs).toISOString();
     yield text.of(lines);
   }
+  const firstMs = Date.parse(text.floor) || 0;
+  const from = (ms: number) =>
+    pages.of({ ...query, since: new Date(Math.max(ms, firstMs)).toISOString() });
   while (follow) {
     await sleep(followEveryMs);
     floorMs = Math.max(floorMs, roundMs - overlapMs);
     roundMs = Date.now();
-    const since = new Date(floorMs).toISOString();
-    for await (const { lines } of pages.of({ ...query, since })) yield text.of(lines);
+    for await (const lines of absences.round(floorMs, from)) yield text.of(lines);
   }
   if (text.isEmpty) tell(whyNothing(pages, query));
+}
+
+/** Lets `--follow` show what a node's tasks wrote while the node did not answer. */
+class Absences {
+  /** By node: the time from which its lines are owed. */
+  private readonly owedSinceMs = new Map<string, number>();
+  /** The nodes that the last round could not search. */
+  private absent = new Set<string>();
+
+  constructor(private readonly tell: Tell) {}
+
+  /** Begins before `floorMs` once after a node's return, so a node that stays dead costs nothing. */
+  async *round(
+    floorMs: number,
+    search: (sinceMs: number) => AsyncIterable<LogPage>,
+  ): AsyncGenerator<FoundLine[]> {
+    const { owedSinceMs } = this;
+    const back = [...owedSinceMs].filter(([node]) => !this.absent.has(node));
+    const sinceMs = Math.min(floorMs, ...back.map(([, ms]) => ms));
+    for (const [node] of back) {
+      owedSinceMs.delete(node);
+      this.tell(`node ${node} answers again, and its missed lines follow`);
+    }
+    this.absent = new Set();
+    for await (const { lines, gaps } of search(sinceMs)) {
+      for (const { node } of gaps.filter(({ cause }) => cause === "dead" || cause === "silent")) {
+        this.absent.add(node);
+        if (!owedSinceMs.has(node)) owedSinceMs.set(node, sinceMs);
+      }
+      // A task's lines are shown in order, so its newer ones wait for those that are owed.
+      yield lines.filter(({ node }) => !owedSinceMs.has(node));
+    }
+  }
 }
 
 function whyNothing({ hasOutput }: LogPages, { names, task = names }: LogSearchQuery): string {
@@ -113,13 +150,13 @@ function whyNothing({ hasOutput }: LogPages, { names, task = names }: LogSearchQ
 }
 
 async function lastMatches(
-  pages: LogPages,
+  search: (query: LogSearchQuery) => AsyncIterable<FoundLine[]>,
   query: LogSearchQuery,
   tail: number,
 ): Promise<FoundLine[]> {
   const found: FoundLine[] = [];
   const newest = { ...query, order: "newest", limit: Math.min(limit, tail || 1) } as const;
-  for await (const { lines } of pages.of(newest)) if (found.push(...lines) >= tail) break;
+  for await (const lines of search(newest)) if (found.push(...lines) >= tail) break;
   return found.slice(0, tail).reverse();
 }
 
