@@ -1,6 +1,6 @@
 /** The real HAProxy, in its oldest and its usual version, logs and counts requests. */
 import { EventEmitter, once } from "node:events";
-import { createServer, type ServerResponse } from "node:http";
+import { Agent, createServer, type ServerResponse } from "node:http";
 import { balancerReports } from "../../agent/src/adapters/haproxy/reports";
 import { quantileMs, type RequestReport, requestsIn, sumOf } from "../../agent/src/model/requests";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
@@ -95,6 +95,20 @@ describe.each([
     );
     await lineWith((await get("shop.test", "http://shop.test/500?secret")).text);
     expect(await balancer.log()).not.toContain("secret");
+  });
+
+  test("logs when a request arrived, and not when its connection fell idle", async () => {
+    const asked = { host: address, port, agent: new Agent({ keepAlive: true }) };
+    await ask({ ...asked, path: "/200" });
+    await get("slow", "/hold");
+    const sentMs = Date.now();
+    const { text: id } = await ask({ ...asked, path: "/500" });
+    const answeredMs = Date.now();
+    asked.agent.destroy();
+    const atMs = Date.parse(/ time=(\S+)/.exec(await lineWith(id))?.[1] ?? "");
+    // HAProxy's clock is coarse.
+    expect(atMs).toBeGreaterThan(sentMs - timeoutMs / 3);
+    expect(atMs).toBeLessThan(answeredMs + timeoutMs / 3);
   });
 
   test("logs other requests only with accessLog", async () => {

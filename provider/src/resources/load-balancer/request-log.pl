@@ -55,11 +55,14 @@ sub time_of {
 # Counts an error, and returns the request's line for the log, if it has one.
 sub judge {
   my ($service, $status, $state, $ms, $details) = @_;
-  my ($second, $milli, $server, $instance, $id, $host, $client, $method, $path) = split / /, $details;
+  my ($second, $milli, $handshake_ms, $idle_ms, $server, $instance, $id, $host, $client, $method, $path) = split / /, $details;
   # HAProxy may note 503 for a client that left before any answer. nginx calls that 499.
   $status = 499 if $state =~ /^C[QCH]/;
   my $is_broken = $state =~ /^[Ss]D/ && $status != 101;
   return "" unless $status >= 499 || $is_broken || $logs_all;
+  # HAProxy's time is that of the connection, or of its previous request.
+  $milli += $handshake_ms + $idle_ms if $idle_ms >= 0;
+  ($second, $milli) = ($second + int($milli / 1000), sprintf "%03d", $milli % 1000);
   my $cause = $causes{$state} // $causes{substr $state, 0, 1} // "HAProxy ended it in the state $state";
   $cause = "the service has no ready instance" if $status == 503 && $server eq "<NOSRV>" && $service ne "-";
   $instance = "-" if $instance =~ /^-/;

@@ -22,7 +22,7 @@ const idHeader = "x-request-id";
  */
 const record = [
   "%b %[var(txn.route)] %ST %ts %Ta %Td",
-  "%Ts %ms %s %si:%sp %[var(txn.id),hex] %[var(txn.host),hex] %ci %HM %HPO",
+  "%Ts %ms %Th %Ti %s %si:%sp %[var(txn.id),hex] %[var(txn.host),hex] %ci %HM %HPO",
 ].join(" ");
 
 /** They precede the lines that may refuse a request. A pipe keeps a write of 4096 bytes whole. */
