@@ -1,6 +1,7 @@
 /** The real HAProxy, in its oldest and its usual version, logs and counts requests. */
 import { EventEmitter, once } from "node:events";
 import { Agent, createServer, type ServerResponse } from "node:http";
+import { connect } from "node:net";
 import { balancerReports } from "../../agent/src/adapters/haproxy/reports";
 import { quantileMs, type RequestReport, requestsIn, sumOf } from "../../agent/src/model/requests";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
@@ -138,6 +139,21 @@ describe.each([
     expect((await get(service, path, { "x-request-id": id })).status).toBe(status);
     const line = await lineWith(`id=${id} service=${service} status=${status}`);
     expect(line).toContain(`cause="${cause}`);
+  });
+
+  test.each([
+    ["large headers", `GET / HTTP/1.1\r\nhost: web\r\ncookie: ${"x".repeat(20_000)}`],
+    ["a long URL", `GET /${"x".repeat(20_000)} HTTP/1.1\r\nhost: web`],
+    ["an invalid header", "GET / HTTP/1.1\r\nhost: web\r\nuser name: x"],
+  ])("logs a request that it refuses for %s", async (_, head) => {
+    const line = / service=- status=400 method=- host=- path=- .*"the request was invalid, /g;
+    const count = async () => (await balancer.log()).match(line)?.length ?? 0;
+    const before = await count();
+    const socket = connect(port, address).on("error", () => undefined);
+    socket.resume().write(`${head}\r\n\r\n`);
+    await waitToPass("its line", { deadlineMs: 30_000 }, async () => {
+      expect(await count()).toBe(before + 1);
+    }).finally(() => socket.destroy());
   });
 
   test("counts each request once, also those that came before the agent", async () => {

@@ -59,12 +59,16 @@ sub judge {
   # HAProxy may note 503 for a client that left before any answer. nginx calls that 499.
   $status = 499 if $state =~ /^C[QCH]/;
   my $is_broken = $state =~ /^[Ss]D/ && $status != 101;
-  return "" unless $status >= 499 || $is_broken || $logs_all;
+  # No app sees such a request, so only this log can tell of it. Newer versions answer 414 or 431.
+  my $is_unreadable = $state eq "PR" && $status =~ /^4(00|14|31)$/;
+  return "" unless $status >= 499 || $is_broken || $is_unreadable || $logs_all;
   # HAProxy's time is that of the connection, or of its previous request.
   $milli += $handshake_ms + $idle_ms if $idle_ms >= 0;
   ($second, $milli) = ($second + int($milli / 1000), sprintf "%03d", $milli % 1000);
   my $cause = $causes{$state} // $causes{substr $state, 0, 1} // "HAProxy ended it in the state $state";
   $cause = "the service has no ready instance" if $status == 503 && $server eq "<NOSRV>" && $service ne "-";
+  $cause = "the request was invalid, or its headers were too large (maxHeaderBytes)" if $is_unreadable;
+  ($method, $path) = ("-", "-") if $method eq "<BADREQ>";
   $instance = "-" if $instance =~ /^-/;
   # HAProxy writes some bytes as #XX. A session's id may follow a semicolon.
   $path = plain($path =~ s/(;|#23).*//r =~ tr/#/%/r);
