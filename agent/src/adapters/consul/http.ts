@@ -73,16 +73,16 @@ export function createConsulCall(options: ConsulAccess): ConsulCall {
   return (request) => callConsul(options, request, false);
 }
 
-/**
- * How long a connection is kept: long enough within a burst of calls, too short to last until the
- * next burst.
- */
-const keptMs = 1000;
+/** Longer than the pause between two of an idle agent's questions. */
+const keptMs = 20_000;
 
-/** For calls that come in bursts and may be repeated: see `callConsul`. */
-export function createBurstCall(options: ConsulAccess): ConsulCall {
+/**
+ * For frequent calls that may be carried out twice. They keep their connection, because opening one
+ * costs both programs more than the call. If Consul has closed it, the call is repeated on a new one.
+ */
+export function createRepeatableCall(options: ConsulAccess): ConsulCall {
   const { Agent } = options.address.startsWith("https:") ? https : http;
-  const agent = new Agent({ keepAlive: true, timeout: keptMs });
+  const agent = new Agent({ keepAlive: true, timeout: keptMs, maxFreeSockets: 4 });
   return (request) => callConsul(options, request, agent);
 }
 
@@ -137,7 +137,9 @@ function callConsul(
     // on a kept connection would fail, and nobody would know whether it was carried out.
     const send = url.protocol === "https:" ? https.request : http.request;
     const outgoing = send(url, { method: request.method, headers, agent, ...options.tls });
+    let isSettled = false;
     const settle = (act: () => void): void => {
+      isSettled = true;
       clearTimeout(deadline);
       request.signal?.removeEventListener("abort", onAbort);
       act();
@@ -153,7 +155,10 @@ function callConsul(
     }, request.deadlineMs);
     request.signal?.addEventListener("abort", onAbort, { once: true });
 
-    outgoing.on("error", (cause) => fail(unreachable(options.address, cause)));
+    outgoing.on("error", (cause) => {
+      if (isSettled || !outgoing.reusedSocket) fail(unreachable(options.address, cause));
+      else settle(() => resolve(callConsul(options, request, false)));
+    });
     outgoing.on("response", (response) => {
       readAnswer(response, options.address, request).then(
         (answer) => settle(() => resolve(answer)),

@@ -6,8 +6,8 @@ import type { Catalog, CatalogEntry } from "../../../ports/catalog";
 import {
   type ConsulAccess,
   type ConsulCall,
-  createBurstCall,
   createConsulCall,
+  createRepeatableCall,
   explainAnswer,
   oneLine,
   parseAnswer,
@@ -53,8 +53,8 @@ export function createConsulCatalog(options: ConsulCatalogOptions): Catalog {
 class ConsulCatalog implements Catalog {
   private readonly client: Consul;
   private readonly call: ConsulCall;
-  /** For the health of many tasks, which is sent every 45 s in bursts. */
-  private readonly tell: ConsulCall;
+  /** For the health of tasks, and for the questions that an idle agent repeats. */
+  private readonly repeatable: ConsulCall;
   /** Kind of check by entry id, as registered by this process. */
   private readonly kinds = new Map<string, CatalogEntry["check"]["kind"]>();
   /** The last list as parsed: it is read every few seconds, and rarely changes. */
@@ -66,7 +66,7 @@ class ConsulCatalog implements Catalog {
   constructor(private readonly options: ConsulCatalogOptions) {
     this.client = createClient(options, callDeadlineMs);
     this.call = createConsulCall(options);
-    this.tell = createBurstCall(options);
+    this.repeatable = createRepeatableCall(options);
   }
 
   grantKeys(service: string): ReturnType<Catalog["grantKeys"]> {
@@ -121,7 +121,7 @@ class ConsulCatalog implements Catalog {
 
   async listOwn(): Promise<string[]> {
     const path = "/v1/agent/services";
-    const answer = await this.call({ method: "GET", path, deadlineMs: callDeadlineMs });
+    const answer = await this.repeatable({ method: "GET", path, deadlineMs: callDeadlineMs });
     const { status, text } = answer;
     if (status !== 200)
       throw new Error(
@@ -217,6 +217,8 @@ class ConsulCatalog implements Catalog {
   async ping(): Promise<string | undefined> {
     // This comes first because Consul holds it during an election, so a short one is no fault.
     const refusal = await this.pingToken().catch(messageOf);
+    // In a managed Consul only the leader answers that question.
+    if (refusal === undefined && this.options.consulNode && this.options.token) return undefined;
     try {
       // The npm client turns the empty name into undefined.
       if (await this.ask("ask for its leader", () => this.client.status.leader())) return refusal;
@@ -230,7 +232,7 @@ class ConsulCatalog implements Catalog {
   private async pingToken(): Promise<string | undefined> {
     if (this.options.token === undefined) return undefined;
     const path = "/v1/acl/token/self";
-    const answer = await this.call({ method: "GET", path, deadlineMs: callDeadlineMs });
+    const answer = await this.repeatable({ method: "GET", path, deadlineMs: callDeadlineMs });
     // 401: ACLs are off.
     return [200, 401].includes(answer.status)
       ? undefined
@@ -300,7 +302,7 @@ class ConsulCatalog implements Catalog {
   }
 
   private async put(path: string, what: string, body: unknown): Promise<void> {
-    const answer = await this.tell({ method: "PUT", path, body, deadlineMs: callDeadlineMs });
+    const answer = await this.repeatable({ method: "PUT", path, body, deadlineMs: callDeadlineMs });
     if (answer.status !== 200)
       throw new Error(`cannot ${what}: ${explainAnswer(answer, this.options.address)}`);
   }

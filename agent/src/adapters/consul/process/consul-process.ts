@@ -5,7 +5,13 @@ import { backOffMs } from "../../../model/back-off";
 import { errorMessage } from "../../../model/error-message";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
-import { type ConsulCall, createConsulCall, oneLine, parseAnswer } from "../http";
+import {
+  type ConsulCall,
+  createConsulCall,
+  createRepeatableCall,
+  oneLine,
+  parseAnswer,
+} from "../http";
 import type { Tls } from "../../../ports/tls";
 import { ensureAnonymousReads } from "./anonymous-reads";
 import { putDamagedLogAside } from "./damaged-log";
@@ -109,7 +115,10 @@ export class ConsulProcess {
     this.address = `http://${options.address}:${options.httpPort}`;
     this.disk = openProcessDisk(options);
     this.manage = createConsulCall({ address: this.address, token: options.token });
-    this.local = createConsulCall({ address: this.address, token: recoveryToken(options.token) });
+    this.local = createRepeatableCall({
+      address: this.address,
+      token: recoveryToken(options.token),
+    });
     const untilOver: ConsulCall = (request) =>
       this.manage({ ...request, signal: this.over.signal });
     if (options.server)
