@@ -2,10 +2,12 @@ import type { MachineSettings } from "../../ports/self-test";
 import type { DockerOptions } from "../docker/docker";
 import { connectEngine } from "../docker/engine/engine-calls";
 import { followEvents } from "../docker/engine/event-stream";
+import { label } from "../docker/spec-label";
 
 interface Network {
   readonly Name: string;
   readonly Id: string;
+  readonly Labels?: Readonly<Record<string, string>> | null;
   readonly Options?: Readonly<Record<string, string>> | null;
 }
 
@@ -17,6 +19,8 @@ interface Info {
 
 export interface Networks extends Pick<MachineSettings, "bridge" | "masquerades"> {
   readonly otherBridges: readonly string[];
+  /** The number of nodes that have a network of their own in this Docker. */
+  readonly nodes: number;
 }
 
 /** The settings of Docker that the self-test watches, or explains a failure with. */
@@ -49,6 +53,7 @@ export class DockerSettings {
       bridge: own && deviceOf(own),
       masquerades: own?.Options?.["com.docker.network.bridge.enable_ip_masquerade"] !== "false",
       otherBridges: all.filter((one) => one !== own).map(deviceOf),
+      nodes: all.filter(({ Labels }) => Labels?.[label.node] !== undefined).length,
     };
   }
 

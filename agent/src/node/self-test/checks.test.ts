@@ -4,7 +4,7 @@ import type { MemberRecord } from "../../model/mesh/member";
 import { type CheckResult, isFailure } from "../../model/node/self-test";
 import type { ContainerOutcome, MachineSettings, TestedMachine } from "../../ports/self-test";
 import { ContainerTest } from "./container-test";
-import { PeerChecks } from "./peer-checks";
+import { PeerChecks, peersOf, witnesses } from "./peer-checks";
 
 const address = "10.0.0.1";
 const peer = (number: number): MemberRecord => ({
@@ -136,6 +136,12 @@ describe("the peers", () => {
     await Promise.all([checks.check({ always: false }), clock.advanceSettled(200_000)]);
     return failures(checks.results);
   }
+
+  it("share the work of witnesses evenly", () => {
+    const all = Array.from({ length: 100 }, (_, at) => ({ ...peers[0]!, name: `n${100 + at}` }));
+    const asked = all.flatMap(({ name }) => peersOf(name, all).slice(0, witnesses));
+    for (const one of all) expect(asked.filter((peer) => peer === one)).toHaveLength(witnesses);
+  });
 
   it("name a closed port, but none on which nobody listens", async () => {
     machine.askCallBack = (_, closed) => Promise.resolve({ closed, wallMs: clock.wallMs() });

@@ -36,6 +36,17 @@ export function apiOf({ host, mesh, apiPort }: MemberRecord): TcpTarget {
   return { address: host ?? mesh.address, port: apiPort };
 }
 
+/**
+ * The other members, beginning with the node's successor. Otherwise all nodes would ask the same three.
+ * @param members in the order of their names
+ */
+export function peersOf(node: string, members: readonly MemberRecord[]): MemberRecord[] {
+  return [
+    ...members.filter(({ name }) => name > node),
+    ...members.filter(({ name }) => name < node),
+  ];
+}
+
 export class PeerChecks {
   results: readonly NodeCheckResult[] = [];
   private turn = 0;

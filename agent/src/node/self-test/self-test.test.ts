@@ -10,6 +10,8 @@ let clock: VirtualClock;
 let selfTest: SelfTest;
 let machine: { rules: string; runs: number; status: () => NodeCheckResult["status"] };
 let networks: string;
+let nodesHere: number;
+let looks: number;
 let reports: number[];
 let others: NodeCheckResult[];
 
@@ -17,6 +19,7 @@ beforeEach(async () => {
   clock = new VirtualClock();
   machine = { rules: "", runs: 0, status: () => "ok" };
   networks = "";
+  [nodesHere, looks] = [1, 0];
   reports = [];
   others = [];
   const run = (): NodeCheckResult[] => {
@@ -26,7 +29,8 @@ beforeEach(async () => {
   selfTest = new SelfTest({
     clock,
     log: silentLog,
-    fingerprint: () => Promise.resolve(machine.rules),
+    fingerprint: () => Promise.resolve(machine.rules).finally(() => (looks += 1)),
+    nodesHere: () => nodesHere,
     otherNetworks: () => networks,
     container: { run: () => Promise.resolve().then(run), canTestMore: () => false },
     peers: { results: [], check: () => Promise.resolve() },
@@ -45,6 +49,22 @@ test("an idle node tests once after its start, and then once an hour", async () 
   expect(machine.runs).toBe(1);
   await clock.advanceSettled(150 * minuteMs);
   expect([machine.runs, reports]).toEqual([3, []]);
+});
+
+test.each([5, 50, 500])(
+  "%i nodes on one machine list its rules as often as five",
+  async (count) => {
+    [nodesHere, looks] = [count, 0];
+    await clock.advanceSettled(50 * minuteMs);
+    expect(looks * count).toBe(5 * 4 * 50);
+  },
+);
+
+test("a failed task brings a test soon, however many nodes share the machine", async () => {
+  nodesHere = 500;
+  failTask("container-start-failed");
+  await clock.advanceSettled(30_000);
+  expect(machine.runs).toBe(2);
 });
 
 test("changed rules bring a test, and a repair that changes nothing is noticed too", async () => {

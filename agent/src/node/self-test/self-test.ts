@@ -8,6 +8,11 @@ import type { Log } from "../../ports/log";
 import type { LogDriverTest } from "./log-driver-test";
 
 const lookEveryMs = 15_000;
+/**
+ * A machine's rules grow with its nodes, and each node lists them all. With more nodes than this,
+ * each looks less often, or their work would grow with the square of their number.
+ */
+const nodesPerLook = 5;
 /** The pause before a test that is unlikely to find anything. */
 const restMs = 25_000;
 const whileFailing = { firstMs: 10_000, maxMs: 120_000 };
@@ -28,6 +33,8 @@ export interface SelfTestWorld {
   readonly fingerprint: () => Promise<string>;
   /** Docker's other networks at the last fingerprint, as a text. */
   readonly otherNetworks: () => string;
+  /** The number of nodes on this machine at the last fingerprint. */
+  readonly nodesHere: () => number;
   readonly container: {
     /** Rejects if there is no verdict. */
     run(): Promise<readonly NodeCheckResult[]>;
@@ -72,8 +79,13 @@ export class SelfTest {
   /** The first test waits until the agent has found its tasks, its peers and Consul. */
   start(): void {
     const { clock } = this.world;
+    let skipped = 0;
     const look = (): void => {
-      void this.look();
+      skipped += 1;
+      if (skipped * nodesPerLook >= this.world.nodesHere() || clock.nowMs() >= this.dueMs) {
+        skipped = 0;
+        void this.look();
+      }
       void this.checkPeers(false);
     };
     this.timer = clock.after(lookEveryMs / 3, () => (this.timer = every(clock, lookEveryMs, look)));

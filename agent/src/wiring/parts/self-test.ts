@@ -29,7 +29,7 @@ import type { ClusterNetwork } from "../../node/network/network";
 import { ContainerTest } from "../../node/self-test/container-test";
 import { lastingRules } from "../../node/self-test/lasting-rules";
 import { andNetwork, NetworkTest } from "../../node/self-test/network-test";
-import { apiOf, PeerChecks } from "../../node/self-test/peer-checks";
+import { apiOf, PeerChecks, peersOf } from "../../node/self-test/peer-checks";
 import { SelfTest } from "../../node/self-test/self-test";
 import { withinMs } from "../../ports/clock";
 import type {
@@ -101,6 +101,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       log: docker.log,
       fingerprint: () => this.fingerprint().catch(() => "Docker does not answer"),
       otherNetworks: () => this.seen?.networks.otherBridges.toSorted().join() ?? "",
+      nodesHere: () => this.seen?.networks.nodes ?? 0,
       container: andNetwork(this.container, networkTest),
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
       logDriver: docker.logDriver,
@@ -165,11 +166,12 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
   }
 
   private peers(): MemberRecord[] {
-    return this.node()
+    const able = this.node()
       .members()
       .filter(({ status, record }) => status === "alive" && !record.pausing)
       .map(({ record }) => record)
-      .filter(({ name, version }) => name !== this.config.node && !isOlder(version, firstVersion));
+      .filter(({ version }) => !isOlder(version, firstVersion));
+    return peersOf(this.config.node, able);
   }
 
   private askPeer<T>({ address, port }: TcpTarget, route: Route<T>, body?: unknown): Promise<T> {
