@@ -1,3 +1,5 @@
+import { type ChannelListener, subscribe, unsubscribe } from "node:diagnostics_channel";
+import type { IncomingMessage } from "node:http";
 import { waitFor } from "../../../scripts/wait";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { ConsulContents } from "../../src/adapters/consul/store/contents";
@@ -13,6 +15,8 @@ import { ManagedServers, net } from "./managed-servers";
 import { storeContract } from "./store-contract";
 
 jest.setTimeout(60_000);
+
+const responses = "http.client.response.finish";
 
 describeWith("consul", consulProbe, "the store in Consul", () => {
   const servers = new ManagedServers([`${net}.11`]);
@@ -72,6 +76,58 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     });
     expect((await store.claim(7)).kind).toBe("claimed");
     expect(await store.commit(7, [put(serviceSpec("web"))])).toEqual({ kind: "committed" });
+  });
+
+  test("a follower of a large store reads only the difference, however much it has missed", async () => {
+    const [master, follower] = [open(), open({ node: "n2" })];
+    await master.claim(1);
+    for (let page = 0; page < 20; page++) {
+      const names = Array.from({ length: 50 }, (_, at) => `web-${page * 50 + at}`);
+      await master.commit(
+        1,
+        names.map((name) => put(serviceSpec(name))),
+      );
+    }
+    const seen: DesiredState[] = [];
+    const end = new AbortController();
+    follower.watch((state) => seen.push(state), end.signal);
+    await waitFor("the first state", () => seen.length === 1);
+    await master.commit(1, [put(serviceSpec("web-1", { instances: 7 }))]);
+    await waitFor("a change", () => seen.at(-1)?.services["web-1"]?.instances === 7).finally(() =>
+      end.abort(),
+    );
+    await master.commit(1, [
+      put(serviceSpec("web-512", { instances: 9 })),
+      put(serviceSpec("new")),
+      { kind: "delete-service", name: "web-77" },
+    ]);
+    await write("services/web-800", "damaged by hand");
+    let answers = "";
+    const count = ({ response }: { response: IncomingMessage }) =>
+      void response.on("data", (piece: string) => (answers += piece));
+    const claimBy = async (store: Store, term: number) => {
+      answers = "";
+      const claimed = await store.claim(term);
+      const values = answers.split('"Value"').length - 1;
+      return { values, state: claimed.kind === "claimed" ? claimed.state : undefined };
+    };
+    subscribe(responses, count as ChannelListener);
+    const [ready, cold] = [await claimBy(follower, 2), await claimBy(open(), 3)];
+    unsubscribe(responses, count as ChannelListener);
+    const lastReadable = { "web-800": serviceSpec("web-800") };
+    expect(ready.state?.services).toEqual({ ...cold.state?.services, ...lastReadable });
+    expect(Object.keys(ready.state?.unread ?? {})).toEqual(["services/web-800"]);
+    // Three of the changes each lie among 111 services.
+    expect(ready.values).toBeLessThan(350);
+    expect(cold.values).toBeGreaterThan(1000);
+    for (const [store, term] of [
+      [master, 1],
+      [follower, 2],
+    ] as const)
+      expect(await store.commit(term, [put(serviceSpec("late"))])).toEqual({
+        kind: "fenced",
+        term: 3,
+      });
   });
 
   test("a backup gets the services' keys without locks, and fails if its token cannot see the records", async () => {

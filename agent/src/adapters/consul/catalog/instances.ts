@@ -32,7 +32,7 @@ export function instanceWatcher(options: ConsulStoreOptions): WatchInstances {
     const path = `/v1/health/service/${encodeURIComponent(service)}`;
     const onAnswer = (answer: ConsulAnswer): void => listener(instancesIn(answer, cluster));
     void watchPrefix(
-      { call, address, path, query: withoutStreaming },
+      { call, address, path, query: () => withoutStreaming },
       { onAnswer, log, signal: over.signal },
     );
     return () => over.abort();

@@ -41,7 +41,7 @@ export function watchPrincipals(
     call: createConsulCall(options),
     address,
     path: `/v1/kv/${layout.principal("")}`,
-    query: { ...(datacenter === undefined ? {} : { dc: datacenter }), recurse: "true" },
+    query: () => ({ ...(datacenter === undefined ? {} : { dc: datacenter }), recurse: "true" }),
   };
   void watchPrefix(target, { onAnswer, log, signal });
 }

@@ -7,12 +7,14 @@ import type { CommitResult, Store } from "../../../ports/store";
 import { inSlices, mapInSlices } from "../../../ports/slices";
 import { systemClock } from "../../system/clock";
 import type { ConsulAnswer, ConsulCall } from "../http";
-import { ConsulError, createConsulCall, explainAnswer } from "../http";
+import { ConsulError, createConsulCall, createRepeatableCall, explainAnswer } from "../http";
 import type { ConsulAccess } from "../http";
+import { type KeyReader, readDifference } from "./difference";
+import { keyReader, onlyIndex } from "./key-reader";
 import type { DecodedState, KeyChange, Layout, StoredPair } from "./layout";
 import { decodeState, decodingState, encodeChange, encodeTerm, layoutOf } from "./layout";
 import type { Operation } from "./transaction";
-import { checkSize, pairsIn } from "./transaction";
+import { checkSize, kvPath, pairsIn, toWire } from "./transaction";
 import { watchPrefix } from "./watch";
 
 /** `address` is that of this node's Consul agent. */
@@ -31,6 +33,9 @@ const callDeadlineMs = 8_000;
 /** How often a write is retried when the term key changed without a higher term. */
 const maxConflicts = 5;
 
+/** A store with fewer keys is read whole, in one call. */
+const largeFromKeys = 500;
+
 interface FoundTerm {
   readonly kind: "term";
   readonly term: number;
@@ -47,6 +52,8 @@ interface Done {
   readonly kind: "done";
   readonly pairs: readonly StoredPair[];
 }
+
+type Outcome = Done | { readonly kind: "conflict"; readonly reason: string } | Unavailable;
 
 /**
  * In the answer to a transaction with keys that the token may not read or write. Operation 0 is the
@@ -75,12 +82,16 @@ class ConsulStore implements Store {
   private known: DesiredState = emptyDesiredState;
   /** The stored values from which `known` was read, by key. */
   private knownFrom: ReadonlyMap<string, string | null> = new Map();
+  /** All pairs as last read. It may be old, so nothing uses it before Consul has confirmed its parts. */
+  private snapshot: readonly StoredPair[] = [];
+  private readonly reader: KeyReader;
   private readonly decoding = new Semaphore(1);
   private readonly reported = new Map<string, number>();
 
   constructor(private readonly options: ConsulStoreOptions) {
     this.call = createConsulCall(options);
     this.layout = layoutOf(options.cluster);
+    this.reader = keyReader(createRepeatableCall(options), this.datacenter(), callDeadlineMs);
   }
 
   claim(term: number): Promise<Claimed> {
@@ -154,8 +165,15 @@ class ConsulStore implements Store {
   watch(listener: (state: DesiredState) => void, signal: AbortSignal): void {
     const { log } = this.options;
     let told: DesiredState | undefined;
+    let isLarge = false;
+    const query = (): Record<string, string> => {
+      isLarge = this.isLarge();
+      return { ...this.datacenter(), ...(isLarge ? onlyIndex : { recurse: "true" }) };
+    };
     const onPairs = async (answer: ConsulAnswer): Promise<void> => {
-      const decoded = await this.decode(pairsIn(answer));
+      const read = isLarge ? await this.readLarge() : done(answer);
+      if (read.kind !== "done") throw new Error(read.reason);
+      const decoded = await this.decode(read.pairs);
       if (signal.aborted) return;
       // Without a term, nobody has claimed this store or it was emptied. An empty state would
       // overwrite the copies from which the cluster can be restored.
@@ -175,7 +193,7 @@ class ConsulStore implements Store {
       call: this.call,
       address: this.options.address,
       path: kvPath(this.layout.prefix),
-      query: { ...this.datacenter(), recurse: "true" },
+      query,
       isLong: true,
     };
     void watchPrefix(target, { onAnswer: onPairs, log, signal });
@@ -186,27 +204,41 @@ class ConsulStore implements Store {
       const found = await this.readTerm();
       if (found.kind !== "term") return found;
       if (this.isFenced(term, found)) return { kind: "fenced", term: found.term };
-      // The transaction that claims the store also reads the whole state, so no write can come in
-      // between.
-      const outcome = await this.transact([
-        {
-          verb: "cas",
-          key: this.layout.term,
-          value: encodeTerm(term, this.options.node),
-          index: found.index,
-        },
-        { verb: "get-tree", key: this.layout.prefix },
-      ]);
+      const outcome = await this.setTermAndRead(term, found.index);
       if (outcome.kind === "unavailable") return outcome;
       if (outcome.kind === "conflict") continue;
-      // The first result belongs to the cas: the term key without its value.
-      const decoded = await this.decode(outcome.pairs.slice(1));
+      const decoded = await this.decode(outcome.pairs);
+      if (decoded.term !== undefined && decoded.term > term)
+        return { kind: "fenced", term: decoded.term };
       if (decoded.term !== term)
         return this.unavailable(`the term just written to ${this.layout.term} does not read back`);
       this.claimed = { term, index: decoded.termIndex };
       return { kind: "claimed", state: decoded.state };
     }
     return this.unavailable(`others keep changing ${this.layout.term}`);
+  }
+
+  /** The read comes after the fence, so it misses no write of an earlier master. */
+  private async setTermAndRead(term: number, index: number): Promise<Outcome> {
+    const value = encodeTerm(term, this.options.node);
+    const set = { verb: "cas", key: this.layout.term, value, index } as const;
+    if (this.isLarge()) {
+      const outcome = await this.transact([set]);
+      return outcome.kind === "done" ? this.readLarge() : outcome;
+    }
+    const outcome = await this.transact([set, { verb: "get-tree", key: this.layout.prefix }]);
+    // The first result belongs to the cas: the term key without its value.
+    return outcome.kind === "done" ? { ...outcome, pairs: outcome.pairs.slice(1) } : outcome;
+  }
+
+  private isLarge(): boolean {
+    return this.snapshot.length >= largeFromKeys;
+  }
+
+  private async readLarge(): Promise<Outcome> {
+    const { prefix } = this.layout;
+    const pairs = await readDifference(this.reader, prefix, this.snapshot);
+    return pairs ? { kind: "done", pairs } : this.transact([{ verb: "get-tree", key: prefix }]);
   }
 
   /** Performs all operations or none, and none after a later claim. */
@@ -258,9 +290,7 @@ class ConsulStore implements Store {
     return { kind: "term", term, master, index: termIndex };
   }
 
-  private async transact(
-    operations: readonly Operation[],
-  ): Promise<Done | { readonly kind: "conflict"; readonly reason: string } | Unavailable> {
+  private async transact(operations: readonly Operation[]): Promise<Outcome> {
     const answer = await this.call({
       method: "PUT",
       path: "/v1/txn",
@@ -270,7 +300,7 @@ class ConsulStore implements Store {
       isLong: true,
       deadlineMs: callDeadlineMs,
     });
-    if (answer.status === 200) return { kind: "done", pairs: pairsIn(answer) };
+    if (answer.status === 200) return done(answer);
     if (answer.status === 409) return { kind: "conflict", reason: answer.text };
     return this.unavailable(explainAnswer(answer, this.options.address));
   }
@@ -294,6 +324,7 @@ class ConsulStore implements Store {
         },
       );
     }
+    this.snapshot = pairs;
     if (decoded.term === undefined) return decoded;
     this.known = decoded.state;
     this.knownFrom = new Map(pairs.map(({ key, value }) => [key, value]));
@@ -321,22 +352,10 @@ class ConsulStore implements Store {
   }
 }
 
+function done(answer: ConsulAnswer): Done {
+  return { kind: "done", pairs: pairsIn(answer) };
+}
+
 function recordIn({ key, value }: StoredPair, folder: string): [string, string] {
   return [key.slice(folder.length), Buffer.from(value ?? "", "base64").toString("utf8")];
-}
-
-function kvPath(key: string): string {
-  return `/v1/kv/${key.split("/").map(encodeURIComponent).join("/")}`;
-}
-
-function toWire(operation: Operation): unknown {
-  const { verb, key, index, value } = operation;
-  return {
-    KV: {
-      Verb: verb,
-      Key: key,
-      ...(index === undefined ? {} : { Index: index }),
-      ...(value === undefined ? {} : { Value: Buffer.from(value).toString("base64") }),
-    },
-  };
 }

@@ -4,7 +4,7 @@ import { parsePairs, type StoredPair } from "./layout";
 
 /** One KV operation of Consul's /v1/txn; `value` is text. */
 export interface Operation {
-  readonly verb: "check-index" | "cas" | "set" | "delete" | "get-tree" | "check-not-exists";
+  readonly verb: "check-index" | "cas" | "set" | "delete" | "get" | "get-tree" | "check-not-exists";
   readonly key: string;
   readonly index?: number;
   readonly value?: string;
@@ -56,4 +56,20 @@ export function rawPairsIn(answer: ConsulAnswer): unknown[] {
   const last = isRecord(body) ? body["Results"] : body;
   const all = (answer.parsed ?? []).concat(Array.isArray(last) ? last : []);
   return all.map((one) => (isRecord(one) && "KV" in one ? one["KV"] : one));
+}
+
+export function kvPath(key: string): string {
+  return `/v1/kv/${key.split("/").map(encodeURIComponent).join("/")}`;
+}
+
+export function toWire(operation: Operation): unknown {
+  const { verb, key, index, value } = operation;
+  return {
+    KV: {
+      Verb: verb,
+      Key: key,
+      ...(index === undefined ? {} : { Index: index }),
+      ...(value === undefined ? {} : { Value: Buffer.from(value).toString("base64") }),
+    },
+  };
 }

@@ -12,7 +12,7 @@ test("an idle watch asks anew before any Consul cuts it: some end every answer a
   };
   const answers: number[] = [];
   await watchPrefix(
-    { call, address: "http://127.0.0.1:1", path: "/v1/kv/covey/", query: {} },
+    { call, address: "http://127.0.0.1:1", path: "/v1/kv/covey/", query: () => ({}) },
     { onAnswer: ({ index }) => answers.push(index), log: silentLog, signal: over.signal },
   );
   expect(answers).toEqual([7]);

@@ -10,7 +10,8 @@ export interface WatchTarget {
   readonly call: ConsulCall;
   readonly address: string;
   readonly path: string;
-  readonly query: Readonly<Record<string, string>>;
+  /** Called for each question. */
+  readonly query: () => Readonly<Record<string, string>>;
   /** As for a single call. */
   readonly isLong?: boolean;
 }
@@ -69,7 +70,7 @@ export async function watchPrefix(target: WatchTarget, handlers: WatchHandlers):
 }
 
 /**
- * Each answer holds everything below the path. While much is written to a large store, its readers
+ * The work for an answer grows with the store. While much is written to a large store, its readers
  * rest nine times as long as an answer took, or they would have no time for anything else.
  */
 export function restAfter(tookMs: number): number {
@@ -82,7 +83,7 @@ async function ask(target: WatchTarget, index: number, signal: AbortSignal): Pro
   const answer = await target.call({
     method: "GET",
     path: target.path,
-    query: { ...target.query, ...waiting },
+    query: { ...target.query(), ...waiting },
     isLong: target.isLong ?? false,
     deadlineMs,
     signal,
