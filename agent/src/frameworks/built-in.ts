@@ -1,4 +1,5 @@
 /** The only file that knows all built-in frameworks, and which of them calls which. */
+import type { DesiredState } from "../model/desired-state";
 import type { Authority } from "../ports/authority";
 import type { BackupsWorld } from "../ports/backups";
 import type { Catalog } from "../ports/catalog";
@@ -11,6 +12,7 @@ import type {
 import type { AskRecentCounts } from "../ports/history";
 import type { Resolver } from "../ports/resolver";
 import type { AskSelfTest } from "../ports/self-test";
+import type { Steps } from "../ports/slices";
 import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
 import { BackupsFramework, backupsFramework } from "./backups/backups";
 import { AlertsFramework } from "./alerts/alerts";
@@ -45,6 +47,12 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   domainsFramework,
   requestsFramework,
 ];
+
+/** Parses what a master would need of this state. */
+export function* readAhead(state: DesiredState): Steps {
+  for (const framework of builtInFrameworks)
+    if (framework.readAhead) yield* framework.readAhead(state);
+}
 
 /** The adapters that the frameworks use. The master does not know them. */
 export interface FrameworkAdapters {

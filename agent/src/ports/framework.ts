@@ -31,6 +31,8 @@ export interface BuiltInFramework<
   /** Absent: the master's own metrics say enough. */
   readonly metrics?: FrameworkMetrics<Commands>;
   readonly outputs?: readonly OutputRoute<Commands>[];
+  /** As `Framework.readAhead`, for a voter that is not the master. The process keeps the results. */
+  readAhead?(state: DesiredState): Steps<unknown>;
   /** Its part of the cluster's standing problems. Throws ControlError. */
   problems?(commands: Commands, nodes: readonly NodeView[]): Iterable<RaisedProblem>;
 }

@@ -27,7 +27,7 @@ import type { TaskRecord } from "../model/task/task";
 import { CountedContainers } from "../node/worker/counted-containers";
 import { Worker } from "../node/worker/worker";
 import { Attachment } from "./attachment";
-import { DesiredCopy } from "./desired-copy";
+import { type CopyWorld, DesiredCopy } from "./desired-copy";
 import { DependencyHealth } from "./dependency-health";
 import { LeadershipTransfer } from "./leadership-transfer";
 import { KeyHolder } from "./key-holder";
@@ -56,6 +56,7 @@ export interface NodeWorld {
   readonly firewall?: TaskFirewall | undefined;
   readonly addresses?: TaskAddresses | undefined;
   readonly frameworks: BeginFrameworks;
+  readonly readAhead: CopyWorld["readAhead"];
   readonly gate: AgentGate;
   readonly dialer: MasterDialer;
   readonly resolver: Resolver;

@@ -23,7 +23,7 @@ import { createApi } from "../api/http/api";
 import { loadConfig } from "../config/config";
 import type { AgentConfig } from "../contract/index";
 import { version } from "../contract/version";
-import { builtInFrameworks as frameworks, frameworksWith } from "../frameworks/built-in";
+import { builtInFrameworks as frameworks, frameworksWith, readAhead } from "../frameworks/built-in";
 import type { Control } from "../ports/control";
 import type { Disk } from "../ports/disk";
 import type { Log, RootLog } from "../ports/log";
@@ -163,6 +163,7 @@ function worldOf(
     store: createConsulStore(store),
     dialer: createMasterDialer({ tls: config.tls, log }),
     resolver,
+    readAhead,
     frameworks: frameworksWith({
       ...parts.adapters,
       catalog,

@@ -1,4 +1,4 @@
-import { type FrameworkAdapters, frameworksWith } from "../../src/frameworks/built-in";
+import { type FrameworkAdapters, frameworksWith, readAhead } from "../../src/frameworks/built-in";
 import type { Catalog } from "../../src/ports/catalog";
 import type { Containers } from "../../src/ports/containers";
 import type { Clock } from "../../src/ports/clock";
@@ -69,6 +69,7 @@ export class ClusterAgent {
     this.node = new CoveyNode(
       {
         ...more,
+        readAhead,
         frameworks: frameworksWith({ ...absentAdapters, catalog, ...more }),
         clock: this.clock,
         random: around.random,

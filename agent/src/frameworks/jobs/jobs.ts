@@ -59,18 +59,30 @@ export const jobsFramework: BuiltInFramework<JobsCommands> = {
   rules,
   routes,
   metrics: jobMetrics,
+  readAhead,
   outputs,
   *problems(commands) {
     for (const trouble of commands.troubles()) yield* jobProblems(trouble);
   },
 };
 
+function readJob(value: unknown): JobSpec {
+  return readStored(jobFields, value);
+}
+
+function* readAhead(state: DesiredState): Steps {
+  const { items } = yield* new StoredCollection(frameworkName, readJob).reading(state);
+  for (const zone of new Set(Array.from(items.values(), ({ timeZone = "UTC" }) => timeZone))) {
+    yield;
+    loadZone(zone);
+  }
+}
+
 /** The jobs framework in the master: the scheduler, its records, and the commands of its users. */
 export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   readonly commands: JobsCommands;
-  private readonly stored = new StoredCollection(frameworkName, (value) =>
-    readStored(jobFields, value),
-  );
+  readonly readAhead = readAhead;
+  private readonly stored = new StoredCollection(frameworkName, readJob);
   private readonly volumes = storedVolumes();
   private readonly scheduler: JobsScheduler;
   private readonly ledger: Ledger;
@@ -128,14 +140,6 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       figures: () => this.scheduler.figures(this.now()),
     };
     loads.now();
-  }
-
-  *readAhead(state: DesiredState): Steps {
-    const { items } = yield* this.stored.reading(state);
-    for (const zone of new Set(Array.from(items.values(), ({ timeZone = "UTC" }) => timeZone))) {
-      yield;
-      loadZone(zone);
-    }
   }
 
   /** A copy of the state does not count, because nothing begins before the store has been read. */

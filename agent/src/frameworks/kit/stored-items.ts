@@ -14,18 +14,23 @@ export interface StoredItems<Item> {
   readonly unread: ReadonlyMap<string, string>;
 }
 
+const resultsOf = new WeakMap<object, WeakMap<object, unknown>>();
+
 /** The stored collection of one framework: a JSON value for each name. */
 export class StoredCollection<Item> {
   /** The state is looked at after every change, and most items are the same objects as before. */
-  private readonly known = new WeakMap<object, Item>();
+  private readonly known: WeakMap<object, Item>;
 
   private last: { readonly of: DesiredState; readonly found: StoredItems<Item> } | undefined;
 
-  /** `read` throws an Error that names the field. */
+  /** `read` throws an Error that names the field. Collections with the same `read` share its results. */
   constructor(
     private readonly framework: string,
     private readonly read: (value: unknown, name: string) => Item,
-  ) {}
+  ) {
+    this.known = (resultsOf.get(read) ?? new WeakMap()) as WeakMap<object, Item>;
+    resultsOf.set(read, this.known);
+  }
 
   /** Most changes of the state concern something else: then the answer is the same object. */
   in(state: DesiredState): StoredItems<Item> {

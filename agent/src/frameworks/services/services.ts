@@ -66,7 +66,15 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   routes,
   metrics: scaleMetrics,
   problems: (commands, nodes) => problemsOfServices(commands.services(), nodes),
+  readAhead,
 };
+
+function* readAhead({ services }: DesiredState): Steps {
+  for (const spec of Object.values(services)) {
+    specVersion(spec);
+    yield;
+  }
+}
 
 /** The adapters and frameworks that services call. A scheduler outside the master has none. */
 interface ServicesWorld {
@@ -105,6 +113,7 @@ const withoutMembers: AskMember = () => Promise.reject(new Error(onlyInMaster));
  * and answers the commands of users.
  */
 export class ServicesFramework implements Framework<ServicesCommands>, ImageUsers {
+  readonly readAhead = readAhead;
   readonly commands: ServicesCommands;
   private readonly scheduler: ServicesScheduler;
   private readonly queries: ServiceQueries;
@@ -278,13 +287,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       resetDelay: (name) => this.resetDelay(name),
       dryRun: (spec) => this.dryRun(spec),
     };
-  }
-
-  *readAhead({ services }: DesiredState): Steps {
-    for (const spec of Object.values(services)) {
-      specVersion(spec);
-      yield;
-    }
   }
 
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
