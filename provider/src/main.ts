@@ -55,6 +55,7 @@ const plan = new PlanRecord();
 const voterTurns = new VoterTurns();
 const jobWaits = new JobWaits();
 const warnedClusters = new Set<string>();
+const attachedNodes = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
 const statePlace = findState(process.cwd(), setting);
@@ -146,6 +147,7 @@ function dataOf(accessKey: string | undefined): ProviderData {
     voterTurns,
     jobWaits,
     warnedClusters,
+    attachedNodes,
     now: () => new Date(),
   };
 }

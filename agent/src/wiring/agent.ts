@@ -52,11 +52,13 @@ const forgetful = "--bytecode-old-age=1 --flush-baseline-code";
 export async function runAgent(configFile: string): Promise<void> {
   setFlagsFromString(forgetful);
   const { config: declared, hash } = loadConfig(configFile);
-  // The start needs the priority too: an agent that restarts too slowly loses its tasks.
-  raisePriority(process.pid, declared.node in declared.voters);
+  const hasRunBefore = existsSync(join(declared.dataDir, "state"));
+  const isVoter = declared.node in declared.voters;
+  // An agent that restarts too slowly loses its tasks. A new one has none, and its start would only
+  // take the processors from the machine's other nodes.
+  if (hasRunBefore) raisePriority(process.pid, isVoter);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);
-  const hasRunBefore = existsSync(join(declared.dataDir, "state"));
   const disk = openDisk(join(declared.dataDir, "state"));
   const tls = new TlsHolder(declared.tls, disk, log);
   const secrets = secretsOf(declared, address, { disk, log, tls });
@@ -70,6 +72,7 @@ export async function runAgent(configFile: string): Promise<void> {
   };
   log.info("agent starts", { cluster: config.cluster, address: config.address, version });
   const agent = await startAgent(config, log, { hash, disk, hasRunBefore });
+  if (!hasRunBefore) raisePriority(process.pid, isVoter);
   const world = { clock: systemClock, log, resolver: systemResolver };
   // The supervisor starts the agent again, and it then uses the new address.
   watchOwnAddress({ declared: config.host, address }, world, () => {

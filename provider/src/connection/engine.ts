@@ -2,6 +2,7 @@ import type Docker from "dockerode";
 import { Agent } from "node:http";
 import type { Duplex } from "node:stream";
 import { nameDockerApi } from "../client";
+import { AnswerQueue } from "./answer-queue";
 import { InstallError, reasonOf } from "./install-error";
 
 export interface EngineNetwork {
@@ -45,8 +46,10 @@ export interface Engine {
   removeImage(name: string): Promise<void>;
 }
 
-const callDeadlineMs = 30_000;
-const pingDeadlineMs = 5_000;
+/** A Docker that is not running refuses at once. One that accepts a call may only be short of processors. */
+const silenceMs = 60_000;
+/** For the engines of this machine, by socket. */
+const localQueues = new Map<string, AnswerQueue>();
 
 /** Opens a stream to the engine's socket. */
 export type Dial = () => Promise<Duplex>;
@@ -54,15 +57,19 @@ export type Dial = () => Promise<Duplex>;
 /** The engine behind a Unix socket of this machine, or of another one by `dial`. */
 export class DockerEngine implements Engine {
   #docker: Promise<Docker> | undefined;
+  readonly #queue: AnswerQueue;
 
   constructor(
     private readonly socket: string,
     private readonly dial?: Dial,
-  ) {}
+  ) {
+    this.#queue = (dial ? undefined : localQueues.get(socket)) ?? new AnswerQueue(silenceMs);
+    if (!dial) localQueues.set(socket, this.#queue);
+  }
 
   async whyDown(): Promise<string | undefined> {
     try {
-      await within(pingDeadlineMs, (await this.#client()).ping());
+      await this.#queue.answerOf((await this.#client()).ping());
       return undefined;
     } catch (error) {
       // The machine cannot be reached, which says nothing about its engine.
@@ -144,7 +151,7 @@ export class DockerEngine implements Engine {
 
   async #call<T>(step: string, call: (docker: Docker) => Promise<T>): Promise<T> {
     try {
-      return await within(callDeadlineMs, call(await this.#client()));
+      return await this.#queue.answerOf(call(await this.#client()));
     } catch (error) {
       if (error instanceof InstallError) throw error;
       throw new InstallError(

@@ -82,5 +82,7 @@ export interface ProviderData {
   readonly jobWaits: JobWaits;
   /** Names of the clusters about whose missing voters this process has warned. */
   readonly warnedClusters: Set<string>;
+  /** The APIs of the nodes that this process has seen attach to their master. */
+  readonly attachedNodes: Set<string>;
   readonly now: () => Date;
 }

@@ -93,6 +93,7 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     voterTurns: new VoterTurns(),
     jobWaits: new JobWaits(),
     warnedClusters: new Set(),
+    attachedNodes: new Set(),
     now: () => new Date(),
     ...over,
   };

@@ -6,7 +6,8 @@ import { areRunning, parseProcessFile, signalVerified } from "./process-file";
 import type { ProcessIdentity } from "./process-file";
 
 const pollMs = 100;
-const startDeadlineMs = 10_000;
+/** The nodes that share a machine have a higher priority than a new one. */
+const startDeadlineMs = 60_000;
 const killDeadlineMs = 5_000;
 
 /** The node's processes that currently run. */

@@ -203,7 +203,7 @@ async function settle(
         context.log.info(`node ${plan.name}: waiting until the cluster has it`);
         if (!(await isAttached(context, options, prepared, deadline))) return;
         recoveryFiles?.keep(context, plan.cluster);
-        voted = () => awaitVoter(context, options.facts, deadline);
+        voted = () => awaitVoter(context, options.facts, deadline.anew(deadline.ms));
       },
     );
   await explained(plan.name, async () => {
@@ -262,8 +262,9 @@ async function isAttached(
 ): Promise<boolean> {
   const { key, name } = facts;
   const keeper = new Keeper(connection, paths, { cluster: key.cluster, node: name });
-  const waiting = { access: accessOf(facts), timing: context.providerData.nodeTiming, deadline };
-  const outcome = await awaitNode({ keeper, ...waiting });
+  const { nodeTiming: timing, attachedNodes } = context.providerData;
+  const access = accessOf(facts);
+  const outcome = await awaitNode({ keeper, access, timing, deadline, attachedNodes });
   await judge(context, outcome, facts, keeper);
   return outcome.kind === "attached";
 }

@@ -11,7 +11,10 @@ export interface AwaitOptions {
   readonly keeper: Keeper;
   readonly access: NodeAccess;
   readonly timing: NodeTiming;
+  /** Begins anew at each sign of progress. */
   readonly deadline: Deadline;
+  /** The nodes that this deploy has seen attach. This node adds itself. */
+  readonly attachedNodes: Set<string>;
 }
 
 export type Outcome =
@@ -33,20 +36,32 @@ const endsMax = 4;
 interface Seen {
   readonly pids: Set<number>;
   upSince: number | undefined;
+  /** How far the agent has come. */
+  stage: string;
   last: string;
 }
 
-/** Waits until the agent answers and is connected to the master. */
+/**
+ * Waits until the agent answers and is connected to the master. Another node that attaches is progress
+ * too, because it may have had this node's processors. Each sign counts once, so the wait ends.
+ */
 export async function awaitNode(options: AwaitOptions): Promise<Outcome> {
-  const { timing, deadline } = options;
-  const seen: Seen = { pids: new Set(), upSince: undefined, last: "its API does not answer" };
+  const { timing, attachedNodes } = options;
+  let { deadline } = options;
+  const last = "its API does not answer";
+  const seen: Seen = { pids: new Set(), upSince: undefined, stage: "", last };
+  const signs = new Set<string>();
   const client = ownClient(options.access);
   let looked = -Infinity;
   const begun = performance.now();
   try {
     while (!deadline.signal.aborted) {
       const outcome = await look(client, options, seen);
+      if (outcome?.kind === "attached") attachedNodes.add(options.access.api);
       if (outcome) return outcome;
+      const sign = `${seen.stage} ${attachedNodes.size}`;
+      if (!signs.has(sign)) deadline = deadline.anew(deadline.ms);
+      signs.add(sign);
       if (seen.upSince === undefined && performance.now() - looked >= lookEveryMs) {
         looked = performance.now();
         const { agentPid } = await options.keeper.look();
@@ -62,7 +77,10 @@ export async function awaitNode(options: AwaitOptions): Promise<Outcome> {
     client.close();
   }
   deadline.throwIfInterrupted();
-  return { kind: "failed", reason: `after ${describeDuration(deadline.ms)} ${seen.last}` };
+  return {
+    kind: "failed",
+    reason: `after ${describeDuration(deadline.ms)} without progress ${seen.last}`,
+  };
 }
 
 async function look(
@@ -87,6 +105,7 @@ async function look(
   seen.upSince ??= now;
   const missing = status.voters.filter((voter) => voter.status !== "alive").map(({ name }) => name);
   seen.last = explain(view, status, missing);
+  seen.stage = `${missing.length} ${String(status.master !== undefined)}`;
   const majority = Math.floor(status.voters.length / 2) + 1;
   const alone = status.voters.length - missing.length < majority;
   return alone && now - seen.upSince >= options.timing.missingVotersMs
