@@ -1,6 +1,8 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isFailure } from "../../../agent/src/contract/index";
 import { errorMessage } from "../../../agent/src/model/error-message";
+import { coveyCli } from "../../covey";
 import { unpackNode } from "../../release/node-package";
 import { formatRows, toRow, type Figure } from "../figure";
 import { withScratch } from "../scratch";
@@ -28,10 +30,19 @@ export function runNodesBench(minutes: number): Promise<Figure[]> {
     console.error(formatRows(twenty.map(toRow)));
     const fifty = await using(50, async (cluster) => [
       { ...(await deployed(cluster, "50 nodes by one deploy", 0)), goal: 120 },
+      await failedChecks(cluster),
       await deployed(cluster, "then a service of 100 instances", 100),
     ]);
     return [...twenty, ...fifty];
   });
+}
+
+async function failedChecks({ folder, signal }: ManyNodes): Promise<Figure> {
+  const env = { COVEY_CONFIG: join(folder, "n1", "agent.json") };
+  const checks = await coveyCli({ env, signal, deadlineMs: 600_000 }).json("doctor");
+  const failed = checks.filter(isFailure);
+  for (const one of failed) console.error(JSON.stringify(one));
+  return { name: "failed checks of covey doctor", unit: "", samples: [failed.length], goal: 1 };
 }
 
 /** A failed deploy gives a figure without samples, which counts as missed. The other figures stay. */

@@ -32,7 +32,8 @@ import type { World } from "../world";
 import { checkNode, type Examined } from "./nodes";
 import { checkClock, checkTools } from "./own-machine";
 
-const nodesAtOnce = 16;
+/** Nodes may share a machine, on which many test containers at once would make healthy agents miss their answers. */
+const nodesAtOnce = 4;
 
 interface Options extends ConnectionOptions {
   readonly ssh?: readonly string[];
