@@ -21,6 +21,7 @@ const mostSwarmRounds = 8;
 
 interface Kills {
   readonly tookMs: readonly number[];
+  readonly afterElectionMs: readonly number[];
   /** Number of tasks restarted after each kill. */
   readonly restarted: readonly number[];
 }
@@ -60,26 +61,41 @@ async function killSwarmLeaders(
 
 async function killMasters(rounds: number, signal: AbortSignal): Promise<Kills> {
   const net = `127.89.${100 + (process.pid % 100)}`;
-  const cluster = new LocalAgents({ title: "bench-kill", net });
+  const cluster = new LocalAgents({ title: "bench-kill", net, logLevel: "info" });
   try {
     await cluster.startAll();
     await runTasks(cluster);
     const before = cluster.containers();
     const tookMs: number[] = [];
+    const afterElectionMs: number[] = [];
     const restarted: number[] = [];
     for (let round = 1; round <= rounds; round++) {
       signal.throwIfAborted();
-      tookMs.push(await killMaster(cluster, round));
+      const { killedMs, writtenMs } = await killMaster(cluster, round);
+      tookMs.push(writtenMs - killedMs);
+      afterElectionMs.push(writtenMs - electionBefore(cluster, writtenMs));
       const after = new Set(cluster.containers());
       restarted.push(before.filter((container) => !after.has(container)).length);
     }
-    return { tookMs, restarted };
+    return { tookMs, afterElectionMs, restarted };
   } finally {
     await cluster.close();
   }
 }
 
-function figuresOf({ tookMs, restarted }: Kills, swarmMs: readonly number[] | undefined): Figure[] {
+/** The end of the last election before that time, by the agents' logs. */
+function electionBefore(cluster: LocalAgents, wallMs: number): number {
+  const logs = cluster.agents.map(({ name }) => cluster.log(name)).join("\n");
+  const elections = Array.from(logs.matchAll(/"time":"([^"]+)".*"elected master"/g));
+  return Math.max(
+    ...elections.map(([, time = ""]) => Date.parse(time)).filter((ms) => ms <= wallMs),
+  );
+}
+
+function figuresOf(kills: Kills, swarmMs: readonly number[] | undefined): Figure[] {
+  const { tookMs, afterElectionMs, restarted } = kills;
+  const name = "from the election's end to that write";
+  const ready = { name, unit: "ms", samples: afterElectionMs, goal: 250 };
   const again = { unit: "ms", samples: tookMs };
   const p50 = { ...again, name: "write accepted again: p50", goal: 1500 };
   const p99 = { ...again, name: "write accepted again: p99", quantile: 0.99, goal: 4000 };
@@ -90,13 +106,14 @@ function figuresOf({ tookMs, restarted }: Kills, swarmMs: readonly number[] | un
     quantile: 1,
     goal: 1,
   };
-  if (!swarmMs) return [p50, p99, most];
-  const name = `Docker Swarm's write accepted again, ${swarmMs.length} rounds: p50`;
+  if (!swarmMs) return [p50, p99, ready, most];
+  const ofSwarm = `Docker Swarm's write accepted again, ${swarmMs.length} rounds: p50`;
   return [
     { ...p50, peer: { name: "Docker Swarm", samples: swarmMs } },
     p99,
+    ready,
     most,
-    { name, unit: "ms", samples: swarmMs },
+    { name: ofSwarm, unit: "ms", samples: swarmMs },
   ];
 }
 
@@ -115,21 +132,25 @@ async function runTasks(cluster: LocalAgents): Promise<void> {
   });
 }
 
-async function killMaster(cluster: LocalAgents, round: number): Promise<number> {
+/** Returns times of the calendar, as the agents' logs have them. */
+async function killMaster(
+  cluster: LocalAgents,
+  round: number,
+): Promise<{ killedMs: number; writtenMs: number }> {
   const master = await cluster.master();
   const others = cluster.agents.map(({ name }) => name).filter((name) => name !== master.name);
   const client = cluster.client(...others);
   try {
     // Opens the client's connections, like those of a working client.
     await client.status();
-    const killedAt = performance.now();
+    const killedMs = Date.now();
     await cluster.kill(master.name);
     const restarted = sleep(restartAfterMs).then(() => cluster.start(master.name));
     await writeAccepted(client, round);
-    const tookMs = performance.now() - killedAt;
+    const writtenMs = Date.now();
     await restarted;
     await settled(cluster);
-    return tookMs;
+    return { killedMs, writtenMs };
   } finally {
     client.close();
   }

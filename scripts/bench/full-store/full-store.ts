@@ -79,7 +79,7 @@ async function measure(agents: LocalAgents, cluster: JobCluster, kills: number):
     count("runs lost", lost),
     count("runs doubled", launched.length - new Set(launched).size),
     { name: "runs launched", unit: "", samples: [launched.length] },
-    { name: "write accepted again", unit: "ms", samples: writeMs },
+    { name: "write accepted again", unit: "ms", samples: writeMs, goal: 2000 },
     {
       ...longest,
       name: "longest hold of an event loop",
