@@ -53,10 +53,9 @@ export async function runAgent(configFile: string): Promise<void> {
   setFlagsFromString(forgetful);
   const { config: declared, hash } = loadConfig(configFile);
   const hasRunBefore = existsSync(join(declared.dataDir, "state"));
-  const isVoter = declared.node in declared.voters;
-  // An agent that restarts too slowly loses its tasks. A new one has none, and its start would only
-  // take the processors from the machine's other nodes.
-  if (hasRunBefore) raisePriority(process.pid, isVoter);
+  // An agent that restarts too slowly loses its tasks. A new one has none, so it spares the machine's
+  // other nodes, and takes its priority when it learns whether it votes.
+  if (hasRunBefore) raisePriority(process.pid, declared.node in declared.voters);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);
   const disk = openDisk(join(declared.dataDir, "state"));
@@ -72,7 +71,6 @@ export async function runAgent(configFile: string): Promise<void> {
   };
   log.info("agent starts", { cluster: config.cluster, address: config.address, version });
   const agent = await startAgent(config, log, { hash, disk, hasRunBefore });
-  if (!hasRunBefore) raisePriority(process.pid, isVoter);
   const world = { clock: systemClock, log, resolver: systemResolver };
   // The supervisor starts the agent again, and it then uses the new address.
   watchOwnAddress({ declared: config.host, address }, world, () => {
