@@ -1,5 +1,4 @@
 /** The only file that knows all built-in frameworks, and which of them calls which. */
-import type { DesiredState } from "../model/desired-state";
 import type { Authority } from "../ports/authority";
 import type { BackupsWorld } from "../ports/backups";
 import type { Catalog } from "../ports/catalog";
@@ -8,11 +7,11 @@ import type {
   BuiltInFramework,
   Framework,
   FrameworkHost,
+  ReadAhead,
 } from "../ports/framework";
 import type { AskRecentCounts } from "../ports/history";
 import type { Resolver } from "../ports/resolver";
 import type { AskSelfTest } from "../ports/self-test";
-import type { Steps } from "../ports/slices";
 import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
 import { BackupsFramework, backupsFramework } from "./backups/backups";
 import { AlertsFramework } from "./alerts/alerts";
@@ -48,11 +47,10 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   requestsFramework,
 ];
 
-/** Parses what a master would need of this state. */
-export function* readAhead(state: DesiredState): Steps {
+export const readAhead: ReadAhead = function* (state) {
   for (const framework of builtInFrameworks)
     if (framework.readAhead) yield* framework.readAhead(state);
-}
+};
 
 /** The adapters that the frameworks use. The master does not know them. */
 export interface FrameworkAdapters {

@@ -32,7 +32,7 @@ export interface BuiltInFramework<
   readonly metrics?: FrameworkMetrics<Commands>;
   readonly outputs?: readonly OutputRoute<Commands>[];
   /** As `Framework.readAhead`, for a voter that is not the master. The process keeps the results. */
-  readAhead?(state: DesiredState): Steps<unknown>;
+  readonly readAhead?: ReadAhead;
   /** Its part of the cluster's standing problems. Throws ControlError. */
   problems?(commands: Commands, nodes: readonly NodeView[]): Iterable<RaisedProblem>;
 }
@@ -44,6 +44,9 @@ export interface BuiltInFramework<
 export type BeginFrameworks = (
   hostOf: (name: string) => FrameworkHost,
 ) => ReadonlyMap<string, Framework>;
+
+/** Parses what a master would need of the state. */
+export type ReadAhead = (state: DesiredState) => Steps<unknown>;
 
 /** Metrics of the framework, which only the master reports. */
 export interface FrameworkMetrics<Commands> {

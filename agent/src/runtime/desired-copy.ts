@@ -3,8 +3,9 @@ import { emptyDesiredState, type DesiredState } from "../model/desired-state";
 import { readCopy, recall } from "../model/stored/state";
 import type { Clock, Timer } from "../ports/clock";
 import type { Disk } from "../ports/disk";
+import type { ReadAhead } from "../ports/framework";
 import type { Log } from "../ports/log";
-import { inSlices, type Steps } from "../ports/slices";
+import { inSlices } from "../ports/slices";
 import type { Store } from "../ports/store";
 
 const copyFile = "desired";
@@ -15,13 +16,12 @@ const copyFile = "desired";
  */
 const large = { fromValues: 200, waitMs: 5000 } as const;
 
-export interface CopyWorld {
+interface CopyWorld {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly store: Store;
   readonly log: Log;
-  /** Parses what a master would need of the state. */
-  readonly readAhead: (state: DesiredState) => Steps;
+  readonly readAhead: ReadAhead;
 }
 
 /**

@@ -1,4 +1,3 @@
-import type { Keeper } from "../../../connection";
 import { defaultNodeTiming } from "../../provider-data";
 import type { Deadline } from "../../waiting";
 import { type NodeAccess, ownClient } from "../node-access";
@@ -30,7 +29,7 @@ async function stepsUntilEnd(each: (step: number, others: Set<string>) => object
       throwIfInterrupted: () => undefined,
     }) as Deadline;
   const { kind } = await awaitNode({
-    keeper: { look: () => Promise.resolve({ agentPid: 1 }) } as Keeper,
+    keeper: { look: () => Promise.resolve({ agentPid: 1, isKept: true }) },
     access: { node: "n1", api: "n1" } as NodeAccess,
     timing: { ...defaultNodeTiming, pollMs: 0 },
     deadline: until(3),

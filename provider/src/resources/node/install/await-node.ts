@@ -8,7 +8,7 @@ import { ownClient } from "../node-access";
 import type { NodeAccess } from "../node-access";
 
 export interface AwaitOptions {
-  readonly keeper: Keeper;
+  readonly keeper: Pick<Keeper, "look">;
   readonly access: NodeAccess;
   readonly timing: NodeTiming;
   /** Begins anew at each sign of progress. */
