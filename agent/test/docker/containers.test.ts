@@ -259,6 +259,7 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
         stream: "stderr",
         text: Buffer.from("err"),
         isEnd: true,
+        number: 1,
       },
     ]);
     expect(await output.logs(`${spec.id}-none`, all, left.signal)).toBeUndefined();
