@@ -79,7 +79,7 @@ test("a node that the master does not accept fails at its deadline, with that re
 
   const { error } = await create(over, config);
 
-  expect(error).toContain("after 2 s the agent runs, but no master is elected");
+  expect(error).toContain("after 2 s without progress the agent runs, but no master is elected");
 });
 
 test("an update that the master has not accepted is not done, also after a killed deploy", async () => {
