@@ -51,7 +51,6 @@ import type { AgentBundle, ProviderData } from "./resources";
 const machines = new Machines();
 const hashes = new ProgramHashes();
 const consul = consulSupply(setting);
-const plan = new PlanRecord();
 const voterTurns = new VoterTurns();
 const jobWaits = new JobWaits();
 const warnedClusters = new Set<string>();
@@ -143,7 +142,8 @@ function dataOf(accessKey: string | undefined): ProviderData {
     machines,
     nodeTiming: defaultNodeTiming,
     contacts,
-    plan,
+    // With `--debug`, one process serves many plans, and each configures it first.
+    plan: new PlanRecord(),
     voterTurns,
     jobWaits,
     warnedClusters,

@@ -1,4 +1,4 @@
-import { ApiClient } from "@covey/agent/contract";
+import { ApiClient, type Exchange } from "@covey/agent/contract";
 import { httpsExchange } from "@covey/agent/client";
 import type { Dial, Route } from "@covey/agent/client";
 
@@ -21,12 +21,31 @@ const defaultTimeoutMs = 5000;
  * done.
  */
 export class CoveyClient extends ApiClient {
+  readonly #exchange: Exchange;
+  readonly #endpoints: readonly string[];
+
   constructor(options: CoveyClientOptions) {
+    const exchange = httpsExchange(options.ca, options.dial);
     super({
       endpoints: options.endpoints,
       token: options.token,
       timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
-      exchange: httpsExchange(options.ca, options.dial),
+      exchange,
     });
+    this.#exchange = exchange;
+    this.#endpoints = options.endpoints;
+  }
+
+  /**
+   * Whether any agent accepts a connection. Only a Route is tried: each try of a Dial would run a
+   * command in a container.
+   */
+  async connects(timeoutMs: number): Promise<boolean> {
+    try {
+      await this.#exchange.order?.(this.#endpoints, timeoutMs);
+      return true;
+    } catch {
+      return false;
+    }
   }
 }

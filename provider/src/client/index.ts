@@ -14,7 +14,6 @@ export { CoveyClient } from "./covey-client";
 export type { CoveyClientOptions } from "./covey-client";
 export {
   ChannelStream,
-  contextOf,
   describeEndpoint,
   fromHome,
   hostOfNode,

@@ -1,5 +1,5 @@
 import { decodePrincipalKey } from "@covey/agent/contract";
-import { CoveyClient } from "../client";
+import { CoveyClient, Route } from "../client";
 import { reasonOf } from "../connection";
 import { PluginError } from "../plugin";
 import { decodeAccessKey, originOf } from "./keys/access-key";
@@ -98,7 +98,7 @@ export async function withCluster<T>(
       ca,
       token,
       timeoutMs: requestMs,
-      dial: wayToAgents(access),
+      dial: wayToAgents(access) ?? new Route(),
     }),
     users: 0,
   };

@@ -1,6 +1,6 @@
 import { GuardedAgent } from "../../test/connection/guarded-agent";
 import { makeAuthority } from "../connection";
-import { Contacts, firstToConnect } from "./contacts";
+import { Contacts, connectsInTime } from "./contacts";
 
 const access = {
   cluster: "prod",
@@ -9,7 +9,7 @@ const access = {
   token: "",
 };
 
-describe("the agent to ask about a plan", () => {
+describe("contact with a cluster", () => {
   it("is looked for once a minute, however many ask", async () => {
     let nowMs = 0;
     const looked: (readonly string[])[] = [];
@@ -17,37 +17,37 @@ describe("the agent to ask about a plan", () => {
       () => nowMs,
       ({ endpoints }) => {
         looked.push(endpoints);
-        return Promise.resolve(endpoints[1]);
+        return Promise.resolve(true);
       },
     );
-    const asked = [contacts.with(access), contacts.with(access)];
-    expect(await Promise.all(asked)).toEqual([access.endpoints[1], access.endpoints[1]]);
+    const asked = [contacts.reach(access), contacts.reach(access)];
+    expect(await Promise.all(asked)).toEqual([true, true]);
     nowMs = 59_999;
-    await contacts.with(access);
+    await contacts.reach(access);
     expect(looked).toEqual([access.endpoints]);
     nowMs = 60_000;
-    await contacts.with(access);
+    await contacts.reach(access);
     expect(looked).toHaveLength(2);
   });
 
-  it("is nobody for a minute once the cluster was silent", async () => {
+  it("is given up for a minute once the cluster was silent", async () => {
     let nowMs = 0;
     const contacts = new Contacts(
       () => nowMs,
-      ({ endpoints: [first] }) => Promise.resolve(first),
+      () => Promise.resolve(true),
     );
     contacts.lost(access);
-    expect(await contacts.with(access)).toBeUndefined();
+    expect(await contacts.reach(access)).toBe(false);
     nowMs = 60_000;
-    expect(await contacts.with(access)).toBe(access.endpoints[0]);
+    expect(await contacts.reach(access)).toBe(true);
   });
 });
 
-describe("the first to connect", () => {
+describe("a connection in time", () => {
   let agents: GuardedAgent[] = [];
   let [silent, there, ca] = ["", "", ""];
-  const first = (endpoints: string[], ms: number) =>
-    firstToConnect({ ...access, ca, endpoints }, ms);
+  const connects = (endpoints: string[], ms: number) =>
+    connectsInTime({ ...access, ca, endpoints }, ms);
 
   beforeAll(async () => {
     const authority = await makeAuthority("prod", new Date());
@@ -61,12 +61,12 @@ describe("the first to connect", () => {
   });
   afterAll(() => agents.forEach((agent) => agent.stop()));
 
-  it("is one that is there, whoever else is not", async () => {
-    expect(await first([silent, "https://127.0.0.1:1", there], 10_000)).toBe(there);
+  it("needs only one agent", async () => {
+    expect(await connects([silent, "https://127.0.0.1:1", there], 10_000)).toBe(true);
   });
 
-  it("is nobody where all refuse, or none answers in time", async () => {
-    expect(await first(["https://127.0.0.1:1", "https://[::1]:1"], 10_000)).toBe(undefined);
-    expect(await first([silent], 50)).toBe(undefined);
+  it("fails where all refuse, or none answers in time", async () => {
+    expect(await connects(["https://127.0.0.1:1", "https://[::1]:1"], 10_000)).toBe(false);
+    expect(await connects([silent], 50)).toBe(false);
   });
 });

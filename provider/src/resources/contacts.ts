@@ -1,6 +1,5 @@
-import { contextOf, Route } from "../client";
+import { withCluster } from "./cluster-client";
 import type { AccessKey } from "./keys/access-key";
-import { wayToAgents } from "./way-to-agents";
 
 /** How long a result is used: an agent may come back or disappear. */
 const rememberedMs = 60_000;
@@ -8,12 +7,12 @@ const rememberedMs = 60_000;
 const connectMs = 800;
 
 interface Contact {
-  readonly agent: Promise<string | undefined>;
+  readonly isReached: Promise<boolean>;
   readonly untilMs: number;
 }
 
 /**
- * Finds an agent that answers, for optional questions that are not worth a long wait. All resources
+ * Knows whether any agent answers, for optional questions that are not worth a long wait. All resources
  * of a plan share the result.
  */
 export class Contacts {
@@ -21,31 +20,25 @@ export class Contacts {
 
   constructor(
     private readonly nowMs: () => number,
-    private readonly find = firstToConnect,
+    private readonly connect = connectsInTime,
   ) {}
 
-  /**
-   * The first endpoint that accepted a connection; undefined: none did, or the cluster recently
-   * failed to answer.
-   */
-  with(access: AccessKey): Promise<string | undefined> {
+  /** false: no agent accepted a connection, or the cluster recently failed to answer. */
+  reach(access: AccessKey): Promise<boolean> {
     const { endpoints } = access;
     const known = this.#known.get(idOf(endpoints));
-    if (known && this.nowMs() < known.untilMs) return known.agent;
-    return this.#remember(endpoints, this.find(access, connectMs));
+    if (known && this.nowMs() < known.untilMs) return known.isReached;
+    return this.#remember(endpoints, this.connect(access, connectMs));
   }
 
   /** Call this if the agent accepted a connection but did not answer. */
   lost({ endpoints }: AccessKey): void {
-    void this.#remember(endpoints, Promise.resolve(undefined));
+    void this.#remember(endpoints, Promise.resolve(false));
   }
 
-  #remember(
-    endpoints: readonly string[],
-    agent: Promise<string | undefined>,
-  ): Promise<string | undefined> {
-    this.#known.set(idOf(endpoints), { agent, untilMs: this.nowMs() + rememberedMs });
-    return agent;
+  #remember(endpoints: readonly string[], isReached: Promise<boolean>): Promise<boolean> {
+    this.#known.set(idOf(endpoints), { isReached, untilMs: this.nowMs() + rememberedMs });
+    return isReached;
   }
 }
 
@@ -53,16 +46,7 @@ function idOf(endpoints: readonly string[]): string {
   return endpoints.join(" ");
 }
 
-export async function firstToConnect(
-  access: AccessKey,
-  timeoutMs: number,
-): Promise<string | undefined> {
-  const { endpoints, ca } = access;
-  const route = wayToAgents(access) ?? new Route();
-  // Each try would run a command in a container, so the first endpoint is used without one.
-  if (typeof route === "function") return endpoints[0];
-  const how = { secureContext: contextOf({ ca }), timeoutMs };
-  const first = await route.connectAny(endpoints, how).catch(() => undefined);
-  first?.socket.destroy();
-  return first?.endpoint;
+/** The cluster's shared client keeps the connection for its next request. */
+export function connectsInTime(access: AccessKey, timeoutMs: number): Promise<boolean> {
+  return withCluster(access, (client) => client.connects(timeoutMs));
 }

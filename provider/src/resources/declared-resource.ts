@@ -1,7 +1,7 @@
 /** The operations of a resource whose write is done when the cluster has stored it. */
 import type { CallOptions } from "@covey/agent/contract";
 import type { CoveyClient } from "../client";
-import type { DeferrableContext, OperationContext } from "../plugin";
+import type { DeferrableContext, OperationContext, ResourceContext } from "../plugin";
 import { accessOf, persist, withCluster } from "./cluster-client";
 import {
   type Declared,
@@ -13,6 +13,7 @@ import {
   takeBack,
 } from "./declared";
 import { orLastSeen } from "./last-seen";
+import { findForRefresh } from "./plan/lists";
 import { mayHaveBeenDone, told } from "./problems";
 import type { ProviderData } from "./provider-data";
 import { type Deadline, deadlineIn } from "./waiting";
@@ -36,7 +37,10 @@ interface Operations<Model> {
     context: OperationContext & { saveState(state: Model): void },
     plan: Model,
   ) => Promise<Model>;
-  readonly read: (context: OperationContext, state: Model) => Promise<Model | undefined>;
+  readonly read: (
+    context: ResourceContext<ProviderData>,
+    state: Model,
+  ) => Promise<Model | undefined>;
   readonly update: (context: OperationContext, plan: Model, state: Model) => Promise<Model>;
   readonly delete: (context: OperationContext, state: Model) => Promise<void>;
   readonly import: (
@@ -48,7 +52,7 @@ interface Operations<Model> {
 export function declaredOperations<View, Model extends Place>(
   kind: DeclaredResource<View, Model>,
 ): Operations<Model> {
-  const { noun, find, inDoubt } = kind;
+  const { noun, inDoubt } = kind;
   return {
     async create(context, plan) {
       const deadline = deadlineIn(declareWithinMs, context.signal);
@@ -62,7 +66,7 @@ export function declaredOperations<View, Model extends Place>(
 
     read: (context, state) =>
       orLastSeen(context, `${noun} '${state.name}'`, state, async () => {
-        const found = await withCluster(accessOf(state.cluster), (one) => find(one, state.name));
+        const found = await findForRefresh(context, kind, state);
         return found && kind.refreshed(found, state, context);
       }),
 

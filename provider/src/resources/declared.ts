@@ -20,6 +20,12 @@ import type { WithdrawTiming } from "./withdraw";
 /** How long to look for a master with a working Consul. The request itself takes no time. */
 export const declareWithinMs = 120_000;
 
+/** The one request for all things that `find` would find. */
+export interface Listed<View> {
+  all(client: CoveyClient, call?: CallOptions): Promise<readonly View[]>;
+  nameOf(view: View): string;
+}
+
 /** A kind of thing that a cluster keeps by name, such as services and roles. */
 export interface Declared<View> {
   /** With a capital, as it begins a sentence. */
@@ -27,6 +33,8 @@ export interface Declared<View> {
   /** How users remove it by hand; completes "remove it with". */
   readonly undo: (name: string) => string;
   readonly find: (client: CoveyClient, name: string) => Promise<View | undefined>;
+  /** Default: a refresh asks for each thing. */
+  readonly listed?: Listed<View>;
   readonly remove: (client: CoveyClient, name: string) => Promise<void>;
   /** The containers that end after the removal. Default: it has none. */
   readonly tasks?: (

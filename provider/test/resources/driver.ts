@@ -183,6 +183,15 @@ export class Driver {
     return this.#outcome(await this.#terraform.read(this.type, prior.prior));
   }
 
+  /** Reads resources one after the other, as parts of one plan. */
+  async refresh(all: readonly (readonly [type: string, prior: Outcome])[]): Promise<Outcome[]> {
+    await this.#ready();
+    const found: [TestState, string][] = [];
+    for (const [type, { prior }] of all)
+      found.push([await this.#terraform.read(type, prior), type]);
+    return found.map(([state, type]) => this.#outcome(state, type));
+  }
+
   async destroy(prior: Outcome): Promise<Outcome> {
     await this.#ready();
     return this.#outcome(await this.#terraform.apply(this.type, null, prior.prior));
@@ -203,14 +212,12 @@ export class Driver {
   }
 
   /** Ends a run of Terraform, so the next one has a plan of its own. */
-  #outcome(result: TestState): Outcome {
+  #outcome(result: TestState, type = this.type): Outcome {
     Object.assign(this.data, { plan: new PlanRecord() });
     const errors = result.diagnostics.filter(({ severity }) => severity === "error");
     return {
       state:
-        result.state === null
-          ? undefined
-          : (this.#terraform.toJson(this.type, result.state) as Model),
+        result.state === null ? undefined : (this.#terraform.toJson(type, result.state) as Model),
       prior: { state: result.state, private: result.private },
       error: errors
         .map(({ path, summary, detail }) => `[${path}] ${summary}: ${detail}`)

@@ -59,6 +59,8 @@ export class FakeCluster {
   things: FakeThings | undefined;
   /** If set, requests are noted here and get no answer. */
   unanswered: string[] | undefined;
+  /** All requests, as `METHOD PATH`. */
+  readonly requests: string[] = [];
   readonly #server: Server;
   readonly #taken = new Set<Socket>();
 
@@ -69,9 +71,13 @@ export class FakeCluster {
     this.#server.on("connection", (socket: Socket) => this.#taken.add(socket));
   }
 
-  static async make(): Promise<FakeCluster> {
+  static async make(signer = authority): Promise<FakeCluster> {
     const request = { commonName: "n1", dnsNames: ["n1"], ipAddresses: ["127.0.0.1"] };
-    return new FakeCluster(await issueNodeCertificate(authority, request, new Date()));
+    return new FakeCluster(await issueNodeCertificate(signer, request, new Date()));
+  }
+
+  get connections(): number {
+    return this.#taken.size;
   }
 
   async listen(): Promise<string> {
@@ -90,6 +96,7 @@ export class FakeCluster {
   }
 
   async #answer(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
+    this.requests.push(`${asked.method} ${asked.url}`);
     if (this.unanswered && !this.#lacks(asked))
       return void this.unanswered.push(`${asked.method} ${asked.url}`);
     let body = "";

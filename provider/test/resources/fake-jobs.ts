@@ -19,6 +19,11 @@ export class FakeJobs {
   answer(method: string | undefined, path: string, body: string): [number, unknown] | undefined {
     const [, ofRun, rest] = /^\/v1\/jobs\/([^/?]+)\/runs(.*)/.exec(path) ?? [];
     if (ofRun !== undefined) return this.#run(method, ofRun, rest ?? "", body);
+    if (path === "/v1/jobs")
+      return [
+        200,
+        [...this.jobs.keys()].map((one) => this.answer("GET", `${path}/${one}`, "")?.[1]),
+      ];
     const name = /^\/v1\/jobs\/([^/?]+)$/.exec(path)?.[1];
     if (name === undefined) return undefined;
     if (method === "PUT") return this.#put(name, JSON.parse(body) as JobInput);

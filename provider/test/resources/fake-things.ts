@@ -17,6 +17,8 @@ export class FakeThings {
   answer(method: string | undefined, path: string, body: string): Answer | undefined {
     if (path.startsWith("/v1/owners")) return this.#ofOwners(method, path, body);
     if (path === "/v1/images") return [200, [...this.versions.values()]];
+    if (path === "/v1/volumes")
+      return [200, [...this.#views].flatMap(([at, view]) => (at.startsWith(path) ? [view] : []))];
     if (path === "/v1/backup") return [200, { repository: this.#views.get(`${path}/repository`) }];
     if (!/^\/v1\/(volumes|images|backup)\//.test(path)) return undefined;
     if (method === "DELETE") return this.#views.delete(path) ? done : missing;

@@ -5,7 +5,7 @@ import { errorAlertOf, reportsVariable } from "../../../agent/src/model/requests
 import { withProviderData } from "../../src/plugin";
 import { InProcessTerraform } from "../../src/plugin/testing";
 import type { TestPrior, TestState } from "../../src/plugin/testing";
-import { loadBalancerResource } from "../../src/resources";
+import { loadBalancerResource, PlanRecord } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
 import { statusTokenOf } from "../../src/resources/load-balancer/status-token";
 import { accessKey, clusterName, providerData } from "./driver";
@@ -27,12 +27,13 @@ const recorded = JSON.parse(readFileSync(file, "utf8")) as readonly Made[];
 let cluster: FakeCluster;
 let key: string;
 let terraform: InProcessTerraform;
+let data: ProviderData;
 const type = "covey_load_balancer";
 
 beforeEach(async () => {
   cluster = await FakeCluster.make();
   key = accessKey([await cluster.listen()]);
-  const data = providerData({ accessKey: key });
+  data = providerData({ accessKey: key });
   terraform = new InProcessTerraform(
     withProviderData<ProviderData>().provider({
       name: "covey",
@@ -57,6 +58,8 @@ function found({ put, state }: Made): Promise<TestState> {
 async function apply(config: Model, prior: TestPrior): Promise<TestState> {
   const applied = await terraform.apply(type, config, prior);
   expect(applied.diagnostics).toEqual([]);
+  // Terraform's next run has a plan of its own.
+  Object.assign(data, { plan: new PlanRecord() });
   return applied;
 }
 

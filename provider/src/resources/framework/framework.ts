@@ -18,6 +18,7 @@ export const framework: DeclaredResource<Principal, FrameworkModel> = {
   noun: "Framework",
   undo: (name) => `'covey principals remove ${name}'`,
   find: async (client, name) => (await client.principals()).find((one) => one.name === name),
+  listed: { all: (client, call) => client.principals(call), nameOf: ({ name }) => name },
   remove: removeWithFrameworks,
   staysInOldCluster: true,
   async put(plan, send) {

@@ -25,6 +25,7 @@ export const job: DeclaredResource<JobView, JobModel> = {
   noun: "Job",
   undo: (name) => `DELETE /v1/jobs/${name} of the cluster's API`,
   find: (client, name) => client.findJob(name),
+  listed: { all: (client, call) => client.jobs(call), nameOf: ({ spec }) => spec.name },
   remove: (client, name) => client.deleteJob(name),
   tasks: async (client, name, call) => {
     const all = await client.tasks(undefined, call);

@@ -26,6 +26,7 @@ import { planLogs } from "./logs";
 import { planNetwork } from "./network";
 import { destroyNode } from "./remove/destroy-node";
 import { explained, operationOf } from "./explained";
+import { askForDependents } from "./read/ask-ahead";
 import { importNode } from "./read/import-node";
 import { installNode, prepareNode } from "./install/install-node";
 import type { InstallOptions, Prepared } from "./install/install-node";
@@ -57,6 +58,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
   },
 
   async read(context, state) {
+    askForDependents(context, state);
     const found = await readNode(context, state);
     // An imported node may have no key.
     if (found?.status === "alive" && state.cluster)

@@ -6,20 +6,15 @@
  * id, because the stack's own id changes when its state moves, and an import keeps the former owner
  * until the first change.
  */
-import {
-  type CallOptions,
-  type Claim,
-  clashes,
-  type Owner,
-  type OwnersView,
-} from "@covey/agent/contract";
-import { ApiError, type CoveyClient } from "../../client";
+import { type CallOptions, type Claim, clashes, type Owner } from "@covey/agent/contract";
+import type { CoveyClient } from "../../client";
 import { isUnknown } from "../../plugin";
 import type { DeferrableContext, Resource, ResourceContext } from "../../plugin";
 import { isSameCluster, persist, withCluster } from "../cluster-client";
 import { declaredId, declareWithinMs } from "../declared";
 import { askBriefly } from "../plan/ask-briefly";
-import { isPassing, told } from "../problems";
+import { ignoreRefusal, ownersIn } from "../plan/lists";
+import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import type { AddressOf } from "../replacements/refusals";
 import { deadlineIn } from "../waiting";
@@ -195,7 +190,7 @@ export class Owners {
     const all = (await client.domains(call).catch(ignoreRefusal)) ?? [];
     for (const other of all.filter((one) => claims.some((claim) => clashes(claim, one)))) {
       const holder = thingOf(thing, { cluster: thing.cluster, name: other.service });
-      const owner = (await ownersIn(context, thing, client, call))[holder.key];
+      const owner = (await ownersIn(context, thing.cluster, client, call))[holder.key];
       const isOwn = (owner && this.#isOwn(context, owner)) || (await this.#isInState(holder));
       if (!isOwn) return { ...other, owner };
     }
@@ -216,7 +211,7 @@ export class Owners {
     client: CoveyClient,
     call?: CallOptions,
   ): Promise<Owner | undefined> {
-    const owner = (await ownersIn(context, thing, client, call))[thing.key];
+    const owner = (await ownersIn(context, thing.cluster, client, call))[thing.key];
     if (!owner || this.#isOwn(context, owner)) return undefined;
     if ((await thing.declared.find(client, thing.name)) === undefined) return undefined;
     // Terraform plans a replacement like a creation, without the private state.
@@ -260,34 +255,8 @@ function askPatiently(
 
 /** undefined: it has none, or the cluster does not answer, which the operation itself reports. */
 function ownerOf(context: Context, thing: Thing): Promise<Owner | undefined> {
-  return withCluster(thing.access, (client) => ownersIn(context, thing, client)).then(
+  return withCluster(thing.access, (client) => ownersIn(context, thing.cluster, client)).then(
     (owners) => owners[thing.key],
     () => undefined,
   );
-}
-
-/** One answer serves all resources of a cluster. */
-function ownersIn(
-  { providerData }: Context,
-  { cluster }: Thing,
-  client: CoveyClient,
-  call?: CallOptions,
-): Promise<OwnersView> {
-  const plan = providerData.plan.in(cluster);
-  return (plan.owners ??= client
-    .owners(call)
-    .catch(ignoreRefusal)
-    .then(
-      (owners) => owners ?? {},
-      (error: unknown) => {
-        plan.owners = undefined;
-        throw error;
-      },
-    ));
-}
-
-/** A cluster with an agent before 0.5.0 keeps no owners, and a principal may lack the right to them. */
-function ignoreRefusal(error: unknown): undefined {
-  if (error instanceof ApiError && !isPassing(error)) return undefined;
-  throw error;
 }

@@ -18,12 +18,10 @@ export async function askBriefly<T>(
 ): Promise<T | undefined> {
   if (isUnknown(cluster)) return undefined;
   const access = accessOf(cluster);
-  const agent = await contacts.with(access);
-  if (agent === undefined) return undefined;
+  if (!(await contacts.reach(access))) return undefined;
   const call = { signal: deadlineIn(withinMs, signal).signal };
   try {
-    const endpoints = [agent, ...access.endpoints];
-    return await withCluster({ ...access, endpoints }, (client) => ask(client, call));
+    return await withCluster(access, (client) => ask(client, call));
   } catch (error) {
     log.debug("the cluster did not answer a question of the plan", { error: String(error) });
     if (!(error instanceof ApiError)) contacts.lost(access);

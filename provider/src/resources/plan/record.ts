@@ -30,6 +30,10 @@ export class ClusterPlan implements PlanPart {
   readonly said = new Set<string>();
   /** The cluster's answer to the question which stack owns what. */
   owners: Promise<OwnersView> | undefined;
+  /** The cluster's things by name, for each kind that a refresh has asked for. */
+  readonly lists = new Map<object, Promise<ReadonlyMap<string, unknown>>>();
+  /** The APIs of the nodes whose refresh has begun. */
+  readonly readApis = new Set<string>();
   /** By domain: the service that this plan has given it to. */
   readonly claims = new Map<string, Claim>();
   /** The domains of each service that this apply is removing. */

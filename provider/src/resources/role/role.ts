@@ -1,19 +1,24 @@
 import type { RoleView } from "@covey/agent/contract";
 import { isUnknown, withProviderData } from "../../plugin";
 import type { OperationContext, Unknown } from "../../plugin";
-import { plannedId } from "../declared";
+import { type Listed, plannedId } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { inputOf, modelOf } from "../defined/convert";
 import type { ProviderData } from "../provider-data";
 import { quotaFields, roleSchema } from "./schema";
 import type { RoleModel, RolePlan } from "./schema";
 
+const listed: Listed<RoleView> = {
+  // A role without settings exists only because a framework is in it.
+  all: async (client, call) => (await client.roles(call)).filter((one) => one.stated),
+  nameOf: ({ name }) => name,
+};
+
 export const role: DeclaredResource<RoleView, RoleModel> = {
   noun: "Role",
   undo: (name) => `'covey roles unset ${name}'`,
-  // A role without settings exists only because a framework is in it.
-  find: async (client, name) =>
-    (await client.roles()).find((one) => one.name === name && one.stated),
+  find: async (client, name) => (await listed.all(client)).find((one) => one.name === name),
+  listed,
   remove: (client, name) => client.deleteRole(name),
   staysInOldCluster: true,
   async put(plan, send) {

@@ -1,12 +1,14 @@
 import type { ServiceView } from "@covey/agent/contract";
 import { timeoutMs } from "../../plugin";
 import type { OperationContext, ResourceContext } from "../../plugin";
-import { accessOf, callsUntil, persist, withCluster } from "../cluster-client";
+import { callsUntil, persist, withCluster } from "../cluster-client";
 import type { Declared } from "../declared";
 import type { AccessKey } from "../keys/access-key";
 import { orLastSeen } from "../last-seen";
+import { findForRefresh } from "../plan/lists";
 import { mayHaveBeenDone, sentence, told } from "../problems";
 import { progressOf } from "../progress";
+import type { ProviderData } from "../provider-data";
 import { serviceTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
@@ -24,6 +26,10 @@ export const service: Declared<ServiceView> = {
   undo: (name) => `DELETE /v1/services/${name} of the cluster's API`,
   // A retired service belongs to no program, so a create takes it over.
   find: (client, name) => client.findService(name).then((one) => (one?.retired ? undefined : one)),
+  listed: {
+    all: async (client, call) => (await client.services(call)).filter((one) => !one.retired),
+    nameOf: ({ spec }) => spec.name,
+  },
   remove: (client, name) => client.deleteService(name),
   tasks: (client, name, call) => client.tasks(name, call),
 };
@@ -89,13 +95,13 @@ export function settleService(
  * service of this name.
  */
 export function readService<S extends { readonly name: string; readonly cluster: string }>(
-  context: ResourceContext,
+  context: ResourceContext<ProviderData>,
   state: S,
   modelOf: (view: ServiceView) => S,
 ): Promise<S | undefined> {
   const { name } = state;
   return orLastSeen(context, `Service '${name}'`, state, async () => {
-    const view = await withCluster(accessOf(state.cluster), (client) => service.find(client, name));
+    const view = await findForRefresh(context, service, state);
     if (view) noteRefresh(context, view);
     return view && modelOf(view);
   });

@@ -23,6 +23,10 @@ export const volume: DeclaredResource<VolumeView, VolumeModel> = {
   undo: (name) => `DELETE /v1/volumes/${name} of the cluster's API`,
   find: (client, name) =>
     client.findVolume(name).then((view) => (view?.declared ? view : undefined)),
+  listed: {
+    all: async (client, call) => (await client.volumes(call)).filter((one) => one.declared),
+    nameOf: ({ spec }) => spec.name,
+  },
   remove: (client, name) => client.deleteVolume(name),
   async put(plan, send, context) {
     const view = await send((client, call) =>
