@@ -1,44 +1,64 @@
 /**
- * The program that Terraform starts. It runs the provider, `lib/provider.js`, from V8's compiled
- * code of an earlier run: compiling takes a quarter of a start, and a plan starts the provider
- * three times. Node.js 20 has no `module.enableCompileCache`.
+ * The program that Terraform starts. It runs the provider, `lib/provider.js`, and its libraries from
+ * V8's compiled code of earlier runs, because a deploy starts the provider four times. Node.js 20
+ * has no `module.enableCompileCache`.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { cachedDataVersionTag } from "node:v8";
 import { constants, Script } from "node:vm";
 import { replaceFileSync } from "@covey/agent/files";
 
 type Program = (...world: readonly unknown[]) => void;
 
-/** How many compiled files of other versions of the provider and Node.js are kept. */
-const othersKept = 3;
+/** Enough for the provider and its libraries in four versions of the provider and Node.js. */
+const othersKept = 31;
+/**
+ * V8 compiles a function at its first call, and each start calls others. So this many runs add to
+ * a file: those of a first deploy and of the next ones. The file's first byte counts them.
+ */
+const runsKept = 12;
 
-const file = join(__dirname, "lib", "provider.js");
-const source = readFileSync(file);
-const compiled = compiledFile();
-const cachedData = compiled === undefined ? undefined : readOwn(compiled);
-const script = new Script(
-  `(function (exports, require, module, __filename, __dirname) {${source.toString()}\n})`,
-  {
-    filename: file,
-    cachedData,
-    importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
-  },
-);
+const flagsAtStart = cachedDataVersionTag();
+const libraries = join(__dirname, "lib");
+const requireCompiled = Object.assign((id: string): unknown => {
+  if (dirname(id) !== libraries) return module.require(id);
+  const library = { exports: {} };
+  run(id, library);
+  return library.exports;
+}, require);
+
 // Passes this file's module, because the program checks whether it is the main module.
-const { main } = require;
-(script.runInThisContext() as Program)(main?.exports, require, main, __filename, __dirname);
-// Must happen now: the program later sets V8 flags, and V8 rejects code that was compiled under
-// other flags.
-if (compiled !== undefined && (cachedData === undefined || script.cachedDataRejected === true))
-  keep(compiled, script.createCachedData());
+run(join(libraries, "provider.js"), require.main);
+
+function run(file: string, own: { readonly exports: unknown } | undefined): void {
+  const source = readFileSync(file);
+  const compiled = compiledFile(source);
+  const kept = compiled === undefined ? undefined : readOwn(compiled);
+  const script = new Script(
+    `(function (exports, require, module, __filename, __dirname) {${source.toString()}\n})`,
+    {
+      filename: file,
+      cachedData: kept?.subarray(1),
+      importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
+    },
+  );
+  const runs = script.cachedDataRejected === true ? 0 : (kept?.[0] ?? 0);
+  if (compiled !== undefined && runs < runsKept)
+    process.once("exit", () => {
+      // A large plan sets V8's flags, and V8 rejects code that was compiled under other flags.
+      if (cachedDataVersionTag() === flagsAtStart)
+        keep(compiled, Buffer.concat([Buffer.of(runs + 1), script.createCachedData()]));
+    });
+  (script.runInThisContext() as Program)(own?.exports, requireCompiled, own, __filename, __dirname);
+}
 
 /**
  * Path in the user's cache. The provider's own folder must not change, because Terraform verifies
  * its files by their digest.
  */
-function compiledFile(): string | undefined {
+function compiledFile(source: Buffer): string | undefined {
   const { XDG_CACHE_HOME: cache, HOME: home } = process.env;
   const folder = cache ? cache : home && join(home, ".cache");
   if (!folder) return undefined;

@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { timeHandshake } from "../../scripts/bench/handshake";
@@ -17,29 +17,34 @@ describe("a start of the provider", () => {
   });
 
   /** The file with V8's compiled code. Another inode means that it was written again. */
-  async function started(): Promise<{ inode: number; mode: number }> {
+  async function started(): Promise<{ inode: number; mode: number; runs: number }> {
     await timeHandshake(program, pem, { XDG_CACHE_HOME: cache });
     const folder = join(cache, "covey/compiled");
     const [file, ...more] = readdirSync(folder);
     expect(more).toEqual([]);
     const { ino: inode, mode } = statSync(join(folder, file ?? ""));
-    return { inode, mode: mode & 0o777 };
+    return { inode, mode: mode & 0o777, runs: readFileSync(join(folder, file ?? "")).readUInt8() };
   }
 
   it("stores compiled code for later starts of the same user", async () => {
     const first = await started();
-    expect(first.mode).toBe(0o600);
-    expect(await started()).toEqual(first);
-  });
+    expect(first).toMatchObject({ mode: 0o600, runs: 1 });
+    let last = first;
+    while (last.runs < 12) {
+      const next = await started();
+      expect(next.runs).toBe(last.runs + 1);
+      last = next;
+    }
+    expect(await started()).toEqual(last);
+  }, 60_000);
 
   it("uses no compiled code that another user could have written", async () => {
-    const first = await started();
+    await started();
     chmodSync(
       join(cache, "covey/compiled", readdirSync(join(cache, "covey/compiled"))[0] ?? ""),
       0o666,
     );
-    expect(await started()).toMatchObject({ mode: 0o600 });
-    expect((await started()).inode).not.toBe(first.inode);
+    expect(await started()).toMatchObject({ mode: 0o600, runs: 1 });
   });
 
   it("works without a place to store it", async () => {

@@ -48,7 +48,8 @@ export async function timeHandshake(
       throw new Error(`${bundle} answered no handshake but '${line.slice(0, 200)}'`);
     return elapsedMs;
   } finally {
-    child.kill("SIGKILL");
+    // The provider stores its compiled code when it exits.
+    child.kill("SIGTERM");
     await ended.catch(() => undefined);
     rmSync(temporary, { recursive: true, force: true });
   }

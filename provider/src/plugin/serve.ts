@@ -1,6 +1,7 @@
 /** The provider's process: handshake, server, signals and exit. */
 import { randomUUID, X509Certificate } from "node:crypto";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
@@ -49,6 +50,11 @@ const OPTIMIZE_LATER =
  */
 export const OPTIMIZE_LESS = `${OPTIMIZE_LATER} --max-inlined-bytecode-size-cumulative=150`;
 
+const SHUTDOWN = "/plugin.GRPCController/Shutdown";
+
+/** A plan makes four calls for each resource. */
+const CALLS_OF_SMALL_PLAN = 200;
+
 /**
  * Serves the provider to the Terraform that started this process, until Terraform ends it. With
  * `--debug` it prints TF_REATTACH_PROVIDERS and serves any Terraform that uses this variable, until
@@ -79,7 +85,12 @@ async function listen(
   });
   const socketPath = join(directory, "socket");
   const secured = secure(environment.clientCertificatePem);
-  const server = createGrpcServer(methods(provider), secured?.tls);
+  const connections = new Set<Socket>();
+  const all = methods(provider).set(SHUTDOWN, () => shutDown(connections));
+  const server = createGrpcServer(optimizingLess(all), secured?.tls);
+  server.on("connection", (socket) => {
+    connections.add(socket.once("close", () => connections.delete(socket)));
+  });
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
     server.listen(socketPath, resolve);
@@ -92,9 +103,21 @@ async function listen(
       ? `${reattachVariable(address, socketPath, process.pid)}\n`
       : handshakeLine(socketPath, secured?.certificate.der),
   );
-  // The flags are set after the start, because with changed flags V8 does not use the cached code
-  // of Node.js' own modules but compiles them again.
-  setFlagsFromString(OPTIMIZE_LESS);
+}
+
+/**
+ * Sets V8's flags only in a large plan. With changed flags, V8 uses no cached code, neither of
+ * Node.js' own modules nor of the provider's, and compiling costs a small plan more than the flags save.
+ */
+function optimizingLess(all: ReadonlyMap<string, UnaryMethod>): Map<string, UnaryMethod> {
+  let calls = 0;
+  const counted =
+    (method: UnaryMethod): UnaryMethod =>
+    (request) => {
+      if (++calls === CALLS_OF_SMALL_PLAN) setFlagsFromString(OPTIMIZE_LESS);
+      return method(request);
+    };
+  return new Map([...all].map(([path, method]) => [path, counted(method)]));
 }
 
 function secure(
@@ -127,19 +150,18 @@ function methods(provider: Provider): Map<string, UnaryMethod> {
       ),
   });
   outliveStrayErrors(session);
-  const all = providerMethods(
-    handlersOf(session),
-    dataSink(process.env["TF_LOG_SDK_PROTO_DATA_DIR"]),
-  );
-  all.set("/plugin.GRPCController/Shutdown", () => {
-    // The exit waits until the response is sent. Without a response, Terraform waits two seconds
-    // and then kills the process.
-    setTimeout(() => {
-      process.exit(0);
-    }, 20);
-    return Promise.resolve(new Uint8Array(0));
-  });
-  return all;
+  return providerMethods(handlersOf(session), dataSink(process.env["TF_LOG_SDK_PROTO_DATA_DIR"]));
+}
+
+/**
+ * The exit waits until the response is sent: without one, Terraform waits two seconds and then kills
+ * the process. Terraform hangs up when it has the response.
+ */
+function shutDown(connections: ReadonlySet<Socket>): Promise<Uint8Array> {
+  const exit = (): never => process.exit(0);
+  for (const socket of connections) socket.once("close", exit);
+  setTimeout(exit, 20);
+  return Promise.resolve(new Uint8Array(0));
 }
 
 function dataSink(directory: string | undefined): DataSink | undefined {
