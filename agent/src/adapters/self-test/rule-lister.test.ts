@@ -72,7 +72,7 @@ test.each([
   ["loses its shell", { nft: 'kill -9 "$PPID"; exec /bin/sleep 600' }],
 ])("a list that %s is empty, and the next one works", async (_what, programs) => {
   install(programs);
-  expect(await lister.list()).toBe("");
+  expect(await lister.list()).toBeUndefined();
   install(nft);
   expect(await lister.list()).toBe("nft\n");
 });
@@ -82,7 +82,7 @@ test("a list that hangs is empty after the deadline, and the next one works", as
   install({ nft: "exec /bin/sleep 600" });
   const hanging = lister.list();
   await jest.advanceTimersByTimeAsync(60_000);
-  expect(await hanging).toBe("");
+  expect(await hanging).toBeUndefined();
   rmSync(join(folder, "nft"));
   install(iptables);
   expect(await lister.list()).toBe("iptables\n");
@@ -93,5 +93,5 @@ test("a stop ends a list that hangs, and no further one starts", async () => {
   const lists = [lister.list(), lister.list()];
   await Promise.resolve();
   lister.stop();
-  expect(await Promise.all(lists)).toEqual(["", ""]);
+  expect(await Promise.all(lists)).toEqual([undefined, undefined]);
 });

@@ -24,9 +24,9 @@ export class RuleLister {
 
   constructor(private readonly options = machine) {}
 
-  /** Never rejects. Empty: the rules cannot be read, or not within the limits. */
-  list(): Promise<string> {
-    return (this.last = this.last.then(() => this.ask()).catch(() => ""));
+  /** Never rejects. Empty: there are no rules that it may read. undefined: they exceed a limit. */
+  list(): Promise<string | undefined> {
+    return (this.last = this.last.then(() => this.ask()).catch(() => undefined));
   }
 
   stop(): void {
@@ -34,19 +34,19 @@ export class RuleLister {
     this.end();
   }
 
-  private ask(): Promise<string> | string {
-    if (this.isStopped) return "";
+  private ask(): Promise<string | undefined> | undefined {
+    if (this.isStopped) return undefined;
     const shell = (this.shell ??= this.start());
     return new Promise((resolve) => {
       let text = "";
-      const done = (listing: string): void => {
+      const done = (listing: string | undefined): void => {
         clearTimeout(deadline);
         shell.off("close", fail).stdout.off("data", hear);
         resolve(listing);
       };
       const fail = (): void => {
         this.end();
-        done("");
+        done(undefined);
       };
       const hear = (more: string): void => {
         text += more;

@@ -8,7 +8,7 @@ import { SelfTest } from "./self-test";
 const minuteMs = 60_000;
 let clock: VirtualClock;
 let selfTest: SelfTest;
-let machine: { rules: string; runs: number; status: () => NodeCheckResult["status"] };
+let machine: { rules: string | undefined; runs: number; status: () => NodeCheckResult["status"] };
 let networks: string;
 let nodesHere: number;
 let looks: number;
@@ -57,6 +57,27 @@ test.each([5, 50, 500])(
     [nodesHere, looks] = [count, 0];
     await clock.advanceSettled(50 * minuteMs);
     expect(looks * count).toBe(5 * 4 * 50);
+  },
+);
+
+test("rules that cannot be listed in time are no change", async () => {
+  for (const rules of [undefined, "", undefined, ""]) {
+    machine.rules = rules;
+    await clock.advanceSettled(minuteMs);
+  }
+  expect(machine.runs).toBe(1);
+});
+
+test.each([5, 50, 500])(
+  "%i nodes on an overloaded machine retry no more than five",
+  async (count) => {
+    nodesHere = count;
+    machine.status = () => {
+      throw new Error("Docker did not answer");
+    };
+    await clock.advanceSettled(2000 * minuteMs);
+    expect(machine.runs).toBeGreaterThan(4);
+    expect(machine.runs * count).toBeLessThan(5 * 1000 * 1.5);
   },
 );
 

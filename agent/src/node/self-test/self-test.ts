@@ -29,8 +29,8 @@ const answerWithinMs = 1500;
 export interface SelfTestWorld {
   readonly clock: Clock;
   readonly log: Log;
-  /** A text that changes when the machine may have broken. */
-  readonly fingerprint: () => Promise<string>;
+  /** A text that changes when the machine may have broken. undefined: it could not be read in time. */
+  readonly fingerprint: () => Promise<string | undefined>;
   /** Docker's other networks at the last fingerprint, as a text. */
   readonly otherNetworks: () => string;
   /** The number of nodes on this machine at the last fingerprint. */
@@ -151,7 +151,8 @@ export class SelfTest {
   private async testIfDue(): Promise<void> {
     const { clock, logDriver } = this.world;
     if (logDriver) await logDriver.check(this.mustTest).then(() => this.publish());
-    const fingerprint = await this.world.fingerprint();
+    // An overloaded machine has not changed, and tests would keep it overloaded.
+    const fingerprint = (await this.world.fingerprint()) ?? this.tested?.fingerprint ?? "";
     this.noteNetworks();
     if (this.stopped || !this.isDue(fingerprint) || this.waitsForNetworks()) return;
     this.mustTest = false;
@@ -160,10 +161,15 @@ export class SelfTest {
     const hasChanged = fingerprint !== (this.tested?.fingerprint ?? fingerprint);
     this.wasNeedless = hasChanged && hasPassed && this.failedRounds === 0;
     this.tested = { fingerprint, atMs };
-    this.dueMs =
-      clock.nowMs() + (hasPassed ? routineMs : backOffMs(whileFailing, this.failedRounds));
+    this.dueMs = clock.nowMs() + (hasPassed ? routineMs : this.retryMs());
     this.failedRounds = hasPassed ? 0 : this.failedRounds + 1;
     this.publish();
+  }
+
+  /** A test without a verdict may have been starved by the tests of the machine's other nodes. */
+  private retryMs(): number {
+    const crowd = this.silentSinceMs === undefined ? 1 : this.world.nodesHere() / nodesPerLook;
+    return Math.max(1, crowd) * backOffMs(whileFailing, this.failedRounds);
   }
 
   private noteNetworks(): void {

@@ -99,7 +99,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     this.core = new SelfTest({
       clock,
       log: docker.log,
-      fingerprint: () => this.fingerprint().catch(() => "Docker does not answer"),
+      fingerprint: () => this.fingerprint().catch(() => undefined),
       otherNetworks: () => this.seen?.networks.otherBridges.toSorted().join() ?? "",
       nodesHere: () => this.seen?.networks.nodes ?? 0,
       container: andNetwork(this.container, networkTest),
@@ -179,11 +179,12 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     return askRoute(this.asker, route, { origin: `https://${address}:${port}`, token, body });
   }
 
-  private async fingerprint(): Promise<string> {
+  private async fingerprint(): Promise<string | undefined> {
     const { reloads } = this.settings;
     const digest = (text: string): string =>
       createHash("sha256").update(`${reloads} ${text}`).digest("hex");
     const listing = await this.rules.list();
+    if (listing === undefined) return undefined;
     const raw = digest(listing);
     if (raw !== this.seen?.raw) {
       const networks = await this.settings.networks();
