@@ -26,7 +26,7 @@ import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
 import { runNetworkBench } from "./network/network";
 import { runNodeKillBench } from "./node-kill";
-import { runNodesBench } from "./nodes/nodes";
+import { runManyNodesBench, runNodesBench } from "./nodes/nodes";
 import { runOwnCodeBench } from "./own-code/own-code";
 import { runPostgresArchiveBench } from "./postgres-archive";
 import { runProviderPlanBench } from "./provider-plan";
@@ -60,9 +60,16 @@ const benches: readonly Bench[] = [
   {
     name: "nodes",
     about:
-      "20 and 50 real nodes: the deploy, an idle node's cost, elections at a load of 30 for ROUNDS minutes",
+      "20 real nodes: the deploy, an idle node's cost, elections at a load of 30 for ROUNDS minutes",
     defaultRounds: 10,
     run: runNodesBench,
+  },
+  {
+    name: "many-nodes",
+    about:
+      "ROUNDS real nodes: the deploy, covey doctor, and the death of the master and ten others",
+    defaultRounds: 50,
+    run: runManyNodesBench,
   },
   {
     name: "mesh-false-positives",

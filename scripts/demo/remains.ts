@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, rmSync, rmdirSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { selfTestName } from "../../agent/src/model/node/self-test";
 import { attempt } from "../command";
 import { dockerSocket } from "../paths";
 import { waitFor } from "../wait";
@@ -64,8 +65,22 @@ export async function removeCluster(cluster: string, folder: string): Promise<vo
     const names = left.map(({ pid, command }) => `${pid} ${command.slice(0, 60)}`).join("; ");
     return left.length === 0 ? Promise.resolve(true) : Promise.reject(new Error(names));
   });
+  await removeSelfTests(cluster);
   await removeFromDocker(cluster);
   rmSync(folder, { recursive: true, force: true });
+}
+
+/** A killed agent leaves the container, image and table of its self-test, which have no labels. */
+async function removeSelfTests(cluster: string): Promise<void> {
+  const pattern = new RegExp(`${selfTestName(cluster, "")}[\\w.-]+`, "g");
+  const namesIn = async (program: string, ...words: readonly string[]): Promise<string[]> =>
+    (await attempt(program, words)).stdout.match(pattern) ?? [];
+  const names = await namesIn("docker", ...docker, "images", "--format={{.Repository}}");
+  if (names.length === 0) return;
+  for (const verb of ["rm", "rmi"])
+    await attempt("docker", [...docker, verb, "--force", ...names], { deadlineMs: 300_000 });
+  for (const table of await namesIn("nft", "list", "tables"))
+    await attempt("nft", ["delete", "table", "inet", table]);
 }
 
 /** Repeats, because Docker still creates what the ended processes had asked for. */

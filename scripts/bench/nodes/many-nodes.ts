@@ -20,7 +20,7 @@ export interface Wanted {
 }
 
 const name = "bench-nodes";
-const deployWithinMs = 600_000;
+const deployWithinMs = 1_800_000;
 
 /** A cluster of real nodes on this machine, which `cdktf deploy` installs. */
 export class ManyNodes {

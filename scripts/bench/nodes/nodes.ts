@@ -4,36 +4,46 @@ import { isFailure } from "../../../agent/src/contract/index";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { coveyCli } from "../../covey";
 import { unpackNode } from "../../release/node-package";
-import { formatRows, toRow, type Figure } from "../figure";
+import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 import { measureUnderLoad } from "./busy-machine";
 import { measureIdle } from "./idle-cost";
+import { killMasterAndTen } from "./many-deaths";
 import { ManyNodes } from "./many-nodes";
 
-/**
- * Real nodes on this machine, with the Node.js of a release: 20 with one checked task each, at rest
- * and on a busy machine, and then 50 with a service of 100 instances.
- */
+const instances = 30;
+
+/** 20 real nodes with one checked task each, at rest and on a busy machine. */
 export function runNodesBench(minutes: number): Promise<Figure[]> {
+  return withNodes(20, async (cluster) => [
+    { name: "20 nodes with a task each", unit: "s", samples: [await cluster.deploy(20)] },
+    ...(await measureIdle(cluster)),
+    ...(await measureUnderLoad(cluster, minutes)),
+  ]);
+}
+
+/** As many real nodes as the machine holds. Each step runs only if the deploy before it has passed. */
+export function runManyNodesBench(nodes: number): Promise<Figure[]> {
+  return withNodes(nodes, async (cluster) => {
+    const deploy = await deployed(cluster, `${nodes} nodes by one deploy`, 0);
+    if (deploy.samples.length === 0) return [deploy];
+    const atRest = [...(await measureIdle(cluster)), await failedChecks(cluster)];
+    const service = await deployed(cluster, `then a service of ${instances} instances`, instances);
+    const deaths = service.samples.length > 0 ? await killMasterAndTen(cluster, instances) : [];
+    return [deploy, ...atRest, service, ...deaths];
+  });
+}
+
+/** The nodes run on this machine, with the Node.js of a release. */
+function withNodes(
+  count: number,
+  measure: (cluster: ManyNodes) => Promise<Figure[]>,
+): Promise<Figure[]> {
   return withScratch(async (signal) => {
     const platform = process.arch === "arm64" ? "linux_arm64" : "linux_amd64";
     const { program } = await unpackNode(platform, join(tmpdir(), "node"));
-    const using = (nodes: number, measure: (cluster: ManyNodes) => Promise<Figure[]>) => {
-      const cluster = new ManyNodes(nodes, program, signal);
-      return measure(cluster).finally(() => cluster.remove());
-    };
-    const twenty = await using(20, async (cluster) => [
-      { name: "20 nodes with a task each", unit: "s", samples: [await cluster.deploy(20)] },
-      ...(await measureIdle(cluster)),
-      ...(await measureUnderLoad(cluster, minutes)),
-    ]);
-    console.error(formatRows(twenty.map(toRow)));
-    const fifty = await using(50, async (cluster) => [
-      { ...(await deployed(cluster, "50 nodes by one deploy", 0)), goal: 120 },
-      await failedChecks(cluster),
-      await deployed(cluster, "then a service of 100 instances", 100),
-    ]);
-    return [...twenty, ...fifty];
+    const cluster = new ManyNodes(count, program, signal);
+    return measure(cluster).finally(() => cluster.remove());
   });
 }
 
@@ -46,9 +56,9 @@ async function failedChecks({ folder, signal }: ManyNodes): Promise<Figure> {
 }
 
 /** A failed deploy gives a figure without samples, which counts as missed. The other figures stay. */
-async function deployed(cluster: ManyNodes, name: string, instances: number): Promise<Figure> {
+async function deployed(cluster: ManyNodes, name: string, count: number): Promise<Figure> {
   try {
-    return { name, unit: "s", samples: [await cluster.deploy(instances)] };
+    return { name, unit: "s", samples: [await cluster.deploy(count)] };
   } catch (error) {
     cluster.signal.throwIfAborted();
     console.error(errorMessage(error));
