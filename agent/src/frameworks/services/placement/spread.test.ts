@@ -37,3 +37,11 @@ it("old instances still count for a limit on the same attribute", async () => {
   await bench.pass(10_000);
   expect(racksOf(bench)).toBe("ab");
 });
+
+it.each([10, 60])("30 instances are spread evenly over %i idle nodes", async (count) => {
+  const bench = await DeployBench.with(...Array.from({ length: count }, (_, at) => `n${at + 1}`));
+  await bench.deploy({ instances: 30, cpus: 0.1, memMiB: 32 });
+  await bench.pass(60_000);
+  const nodes = bench.cluster.tasks().flatMap((task) => bench.cluster.nodesOf(task));
+  expect([nodes.length, new Set(nodes).size]).toEqual([30, Math.min(30, count)]);
+});
