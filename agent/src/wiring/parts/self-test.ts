@@ -226,7 +226,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
           ...(await this.settings.daemon()),
           forwards: host.forwards(networks.bridge),
           userlandProxy: host.hasUserlandProxy(),
-          rules: lastingRules(await this.rules.list(), networks.otherBridges),
+          rules: lastingRules((await this.rules.list()) ?? "", networks.otherBridges),
         };
       },
     };
