@@ -6,8 +6,9 @@ afterEach(() => jest.useRealTimers());
 const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms, "answer"));
 
 async function outcomes(calls: readonly Promise<unknown>[]): Promise<unknown[]> {
-  const queue = new AnswerQueue(1000);
-  const all = Promise.all(calls.map((call) => queue.answerOf(call).catch(String)));
+  const all = Promise.all(
+    calls.map((call) => AnswerQueue.of("engine").answerOf(call, 1000).catch(String)),
+  );
   await jest.runAllTimersAsync();
   return all;
 }
@@ -24,4 +25,17 @@ it("fails all waiting calls when the answers stop", async () => {
     silent,
     silent,
   ]);
+});
+
+it("does not take another engine's answers for progress", async () => {
+  const late = AnswerQueue.of("slow").answerOf(after(1500), 1000).catch(String);
+  await outcomes([after(900)]);
+  expect(await late).toBe("Error: no answer within 1 s");
+});
+
+it("ends a call at an interrupt", async () => {
+  const interrupt = new AbortController();
+  const answer = new AnswerQueue().answerOf(after(500), 1000, interrupt.signal);
+  interrupt.abort();
+  await expect(answer).rejects.toThrow("it was interrupted");
 });

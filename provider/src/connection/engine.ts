@@ -48,8 +48,6 @@ export interface Engine {
 
 /** A Docker that is not running refuses at once. One that accepts a call may only be short of processors. */
 const silenceMs = 60_000;
-/** For the engines of this machine, by socket. */
-const localQueues = new Map<string, AnswerQueue>();
 
 /** Opens a stream to the engine's socket. */
 export type Dial = () => Promise<Duplex>;
@@ -63,13 +61,12 @@ export class DockerEngine implements Engine {
     private readonly socket: string,
     private readonly dial?: Dial,
   ) {
-    this.#queue = (dial ? undefined : localQueues.get(socket)) ?? new AnswerQueue(silenceMs);
-    if (!dial) localQueues.set(socket, this.#queue);
+    this.#queue = dial ? new AnswerQueue() : AnswerQueue.of(`unix://${socket}`);
   }
 
   async whyDown(): Promise<string | undefined> {
     try {
-      await this.#queue.answerOf((await this.#client()).ping());
+      await this.#queue.answerOf((await this.#client()).ping(), silenceMs);
       return undefined;
     } catch (error) {
       // The machine cannot be reached, which says nothing about its engine.
@@ -151,7 +148,7 @@ export class DockerEngine implements Engine {
 
   async #call<T>(step: string, call: (docker: Docker) => Promise<T>): Promise<T> {
     try {
-      return await this.#queue.answerOf(call(await this.#client()));
+      return await this.#queue.answerOf(call(await this.#client()), silenceMs);
     } catch (error) {
       if (error instanceof InstallError) throw error;
       throw new InstallError(
@@ -205,31 +202,5 @@ async function unlessGone(removal: Promise<unknown>): Promise<void> {
     const status = (error as { statusCode?: unknown }).statusCode;
     // 409: another removal of the same container is under way.
     if (status !== 404 && status !== 409) throw error;
-  }
-}
-
-/** @throws Error after the deadline, or when the signal is given */
-export async function within<T>(
-  deadlineMs: number,
-  call: Promise<T>,
-  signal?: AbortSignal,
-): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  let interrupt: (() => void) | undefined;
-  const end = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => {
-      reject(new Error(`no answer within ${deadlineMs / 1000} s`));
-    }, deadlineMs);
-    interrupt = () => {
-      reject(new Error("it was interrupted"));
-    };
-    if (signal?.aborted === true) interrupt();
-    signal?.addEventListener("abort", interrupt, { once: true });
-  });
-  try {
-    return await Promise.race([call, end]);
-  } finally {
-    clearTimeout(timer);
-    if (interrupt) signal?.removeEventListener("abort", interrupt);
   }
 }

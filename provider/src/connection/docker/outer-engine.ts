@@ -1,5 +1,6 @@
 import type Docker from "dockerode";
-import { connectEngine, dialAgent, within } from "../engine";
+import { AnswerQueue } from "../answer-queue";
+import { connectEngine, dialAgent } from "../engine";
 import type { Dial } from "../engine";
 import { InstallError, reasonOf } from "../install-error";
 import { clientOptions } from "./engine-client";
@@ -49,6 +50,7 @@ export class OuterEngine {
 
   /**
    * @param act gets a signal that ends its own background calls once nobody waits for them
+   * @param deadlineMs begins anew whenever the engine answers another call
    * @throws InstallError if the engine refuses, does not answer in time, or the operation is
    * interrupted
    */
@@ -61,7 +63,8 @@ export class OuterEngine {
     try {
       this.signal?.throwIfAborted();
       const docker = await this.client();
-      return await within(deadlineMs, act(docker, abandon.signal), this.signal);
+      const queue = AnswerQueue.of(this.description);
+      return await queue.answerOf(act(docker, abandon.signal), deadlineMs, this.signal);
     } catch (error) {
       if (error instanceof InstallError) throw error;
       const why = this.signal?.aborted === true ? "it was interrupted" : reasonOf(error);
