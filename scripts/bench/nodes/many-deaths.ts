@@ -41,6 +41,7 @@ export async function killMasterAndTen(cluster: ManyNodes, instances: number): P
       unit: "",
       samples: [before.length - spared.length],
     },
+    { name: "tasks on the other nodes", unit: "", samples: [spared.length] },
     { name: "until all tasks have returned", unit: "s", samples: [seconds] },
     { name: "tasks that ended on living nodes", unit: "", samples: [ended.length], goal: 1 },
   ];

@@ -27,10 +27,11 @@ export function runManyNodesBench(nodes: number): Promise<Figure[]> {
   return withNodes(nodes, async (cluster) => {
     const deploy = await deployed(cluster, `${nodes} nodes by one deploy`, 0);
     if (deploy.samples.length === 0) return [deploy];
-    const atRest = [...(await measureIdle(cluster)), await failedChecks(cluster)];
+    const idle = await measureIdle(cluster);
     const service = await deployed(cluster, `then a service of ${instances} instances`, instances);
+    const doctor = await failedChecks(cluster);
     const deaths = service.samples.length > 0 ? await killMasterAndTen(cluster, instances) : [];
-    return [deploy, ...atRest, service, ...deaths];
+    return [deploy, ...idle, service, doctor, ...deaths];
   });
 }
 
