@@ -19,6 +19,8 @@ const othersKept = 31;
  * a file: those of a first deploy and of the next ones. The file's first byte counts them.
  */
 const runsKept = 12;
+/** A file ends with the digest of its content. V8 checks none, and damaged code crashes each start. */
+const digestBytes = 32;
 
 const flagsAtStart = cachedDataVersionTag();
 const libraries = join(__dirname, "lib");
@@ -63,15 +65,22 @@ function compiledFile(source: Buffer): string | undefined {
   const folder = cache ? cache : home && join(home, ".cache");
   if (!folder) return undefined;
   // V8 identifies a program only by its length.
-  const digest = createHash("sha256").update(source).digest("hex").slice(0, 32);
+  const digest = digestOf(source).toString("hex").slice(0, 32);
   return join(folder, "covey", "compiled", `${digest}-${process.version}-${process.arch}`);
 }
 
-/** undefined: the file does not exist, or somebody else could have written it. */
+function digestOf(data: Buffer): Buffer {
+  return createHash("sha256").update(data).digest();
+}
+
+/** undefined: the file does not exist, is damaged, or somebody else could have written it. */
 function readOwn(path: string): Buffer | undefined {
   try {
     const { uid, mode } = statSync(path);
-    return uid === process.getuid?.() && (mode & 0o022) === 0 ? readFileSync(path) : undefined;
+    if (uid !== process.getuid?.() || (mode & 0o022) !== 0) return undefined;
+    const whole = readFileSync(path);
+    const data = whole.subarray(0, -digestBytes);
+    return digestOf(data).equals(whole.subarray(-digestBytes)) ? data : undefined;
   } catch {
     return undefined;
   }
@@ -87,7 +96,7 @@ function keep(path: string, data: Buffer): void {
     const ageOf = new Map(others.map((one) => [one, statSync(one).mtimeMs]));
     others.sort((a, b) => (ageOf.get(b) ?? 0) - (ageOf.get(a) ?? 0));
     for (const one of others.slice(othersKept)) rmSync(one, { force: true });
-    replaceFileSync(path, data, { draft: beside });
+    replaceFileSync(path, Buffer.concat([data, digestOf(data)]), { draft: beside });
   } catch {
     // Nobody reads an incomplete file, because its name differs. It is removed with the old ones.
   }

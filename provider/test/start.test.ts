@@ -1,4 +1,12 @@
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import {
+  chmodSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { timeHandshake } from "../../scripts/bench/handshake";
@@ -45,6 +53,19 @@ describe("a start of the provider", () => {
       0o666,
     );
     expect(await started()).toMatchObject({ mode: 0o600, runs: 1 });
+  });
+
+  it.each<[string, (whole: Buffer) => Buffer]>([
+    ["has a block of zeros", (whole) => whole.fill(0, 8192, 12_288)],
+    ["is cut off", (whole) => whole.subarray(0, 8192)],
+    ["is empty", () => Buffer.alloc(0)],
+  ])("replaces a file that %s", async (_, damaged) => {
+    await started();
+    const folder = join(cache, "covey/compiled");
+    const file = join(folder, readdirSync(folder)[0] ?? "");
+    writeFileSync(file, damaged(readFileSync(file)));
+    expect(await started()).toMatchObject({ runs: 1 });
+    expect(await started()).toMatchObject({ runs: 2 });
   });
 
   it("works without a place to store it", async () => {
