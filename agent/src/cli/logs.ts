@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type Command } from "commander";
 import {
+  ApiError,
   isMissing,
   type ApiClient,
   type CallOptions,
@@ -118,7 +119,7 @@ async function logsOf(
     const look = (soon: CallOptions) => instancesOf(client, name, soon);
     return new ServiceLogs(client, look, query, tell).of(all, week);
   };
-  if (asksForEnded(query, kept.length, week) && (await client.findService(name, call)))
+  if (asksForEnded(query, kept.length, week) && (await seesService(name, client, call)))
     return merged();
   try {
     return await withTask(name, client, call, async (task) => {
@@ -133,6 +134,16 @@ async function logsOf(
     const newest = await newestRun(name, client, call);
     if (newest) return runLogs(client, newest, asked);
     if (kept.length > 0 || week) return merged();
+    throw error;
+  }
+}
+
+/** A principal may have the right to jobs alone. */
+async function seesService(name: string, client: ApiClient, call: CallOptions): Promise<boolean> {
+  try {
+    return (await client.findService(name, call)) !== undefined;
+  } catch (error) {
+    if (error instanceof ApiError && error.problem.code === "forbidden") return false;
     throw error;
   }
 }
@@ -191,7 +202,7 @@ async function newestRun(
   client: ApiClient,
   call: CallOptions,
 ): Promise<RunView | undefined> {
-  if (await client.findService(name, call)) return undefined;
+  if (await seesService(name, client, call)) return undefined;
   const job = await client.findJob(name, call).catch(() => undefined);
   if (!job || job.last) return job?.last;
   throw new UsageError(`job '${name}' has not run yet: 'covey run ${name}' runs it`);

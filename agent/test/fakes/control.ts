@@ -475,6 +475,12 @@ export class FakeControl
     return this.serviceViews;
   }
 
+  service(name: string): ServiceView {
+    const view = this.services().find((one) => one.spec.name === name);
+    if (!view) throw new ControlError("not-found", `there is no service '${name}'`);
+    return view;
+  }
+
   async putService(spec: ServiceSpec): Promise<ServiceView> {
     await this.change(`put ${spec.name}`);
     const view = sampleService(spec);

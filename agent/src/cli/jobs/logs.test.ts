@@ -45,6 +45,14 @@ describe("covey logs", () => {
     expect({ code, out }).toEqual({ code: 0, out: "no database\nstill none\n" });
   });
 
+  test("shows a job to those who may not see services", async () => {
+    line.fake.service = () => {
+      throw new ControlError("forbidden", "you may not see services");
+    };
+    const { code, out } = await line.run("logs", "ingest");
+    expect({ code, out }).toEqual({ code: 0, out: "no database\nstill none\n" });
+  });
+
   test("follows a run through its attempts to its end", async () => {
     line.output.finish("ingest.r1.0.1", "no database\n");
     const { code, out } = await line.run("logs", "-f", "--stderr", "--tail", "9", "ingest/r1");

@@ -11,7 +11,6 @@ import {
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { ServiceSpec } from "../../model/service";
-import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import type { Rollout } from "./views/rollout";
@@ -19,6 +18,8 @@ import type { Rollout } from "./views/rollout";
 /** The commands for users. Each throws ControlError. */
 export interface ServicesCommands {
   services(): ServiceView[];
+  /** A caller who may not see it is refused. Terraform would take "not found" for a deletion. */
+  service(name: string): ServiceView;
   /** The services that have `scale`. */
   scaledServices(): ServiceView[];
   /** `by`: the principal that wants it so. undefined: it used the cluster's own token. */
@@ -71,6 +72,7 @@ function deed(done: string, name: string): Deed {
 
 export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   services: { right: "read", doing: () => "see services", unseen: () => [] },
+  service: { right: "read", doing: (name) => `see service '${name}'` },
   scaledServices: { right: "read", doing: () => "see services", unseen: () => [] },
   putService: {
     right: "launch",
@@ -138,7 +140,7 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
 
 export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
   serve(api.services, (services) => services.services()),
-  serve(api.service, (services, request) => found(services, request.name())),
+  serve(api.service, (services, request) => services.service(request.name())),
   serve(api.putService, (services, request) =>
     services.putService(serviceIn(request), request.caller),
   ),
@@ -162,12 +164,6 @@ export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
 
 function versionIn(request: FrameworkRequest): string | undefined {
   return request.body(rollbackSchema, "the request").to;
-}
-
-function found(services: ServicesCommands, name: string): ServiceView {
-  const service = services.services().find((one) => one.spec.name === name);
-  if (service) return service;
-  throw new ControlError("not-found", `there is no service '${name}'; GET /v1/services lists them`);
 }
 
 function serviceIn(request: FrameworkRequest): ServiceSpec {

@@ -263,6 +263,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private commandsForUsers(): ServicesCommands {
     return {
       services: () => this.list(),
+      service: (name) => {
+        this.refuseUnread();
+        return this.view(name);
+      },
       scaledServices: () =>
         this.queries
           .names()
