@@ -38,3 +38,14 @@ it("answers after Consul's restart", async () => {
   server.closeAllConnections();
   expect(await ask()).toMatchObject({ status: 200, text: "2" });
 });
+
+it("answers a burst of calls over few connections", async () => {
+  let [open, most] = [0, 0];
+  server.on("connection", (socket) => {
+    most = Math.max(most, ++open);
+    socket.on("close", () => open--);
+  });
+  const answers = await Promise.all(Array.from({ length: 300 }, () => ask()));
+  expect(answers.filter(({ status }) => status === 200)).toHaveLength(300);
+  expect(most).toBeLessThanOrEqual(32);
+});

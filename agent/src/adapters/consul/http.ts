@@ -75,6 +75,8 @@ export function createConsulCall(options: ConsulAccess): ConsulCall {
 
 /** Longer than the pause between two of an idle agent's questions. */
 const keptMs = 20_000;
+/** Consul accepts 200 connections from one address (`http_max_conns_per_client`). Further calls wait. */
+const maxSockets = 32;
 
 /**
  * For frequent calls that may be carried out twice. They keep their connection, because opening one
@@ -82,7 +84,7 @@ const keptMs = 20_000;
  */
 export function createRepeatableCall(options: ConsulAccess): ConsulCall {
   const { Agent } = options.address.startsWith("https:") ? https : http;
-  const agent = new Agent({ keepAlive: true, timeout: keptMs, maxFreeSockets: 4 });
+  const agent = new Agent({ keepAlive: true, timeout: keptMs, maxSockets, maxFreeSockets: 4 });
   return (request) => callConsul(options, request, agent);
 }
 
