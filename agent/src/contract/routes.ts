@@ -299,6 +299,8 @@ export const api = {
   /** The open offers, the oldest first; 1000 of them without a `limit`. */
   listOffers: get("/v1/offers", { query: "offersSchema" }).answers<OffersView>(),
   roles: get("/v1/roles").answers<RoleView[]>(),
+  /** Unlike the list, it refuses a caller who may not see the role. */
+  role: get("/v1/roles/:name").answers<RoleView>(),
   /** Replaces all settings of the role. */
   putRole: put("/v1/roles/:name", { body: "roleSchema", named: true }).answers<RoleView>(),
   /** Resets the role to weight 1 and no quota. */

@@ -30,7 +30,7 @@ import {
   stopMaintenance,
 } from "./operations/maintenance-changes";
 import { principalsControl } from "./operations/principal-changes";
-import { changeRoles, deleteRole, putRole, readRoles } from "./operations/role-changes";
+import { changeRoles, deleteRole, putRole, readRole, readRoles } from "./operations/role-changes";
 import { chooseSuccessor } from "./operations/successor";
 import { Term, type TermWorld } from "./term/term";
 import { readableVoters } from "./term/unread-values";
@@ -152,6 +152,7 @@ export class Master {
       deactivate: async (name) => setDeactivated(this.acted(), name, true),
       reactivate: async (name) => setDeactivated(this.acted(), name, false),
       roles: () => readRoles(this.acted()),
+      role: (name) => readRole(this.acted(), name),
       putRole: async (role) => putRole(this.acted(), role),
       changeRoles: async (changes, options = { force: false }) =>
         changeRoles(this.acted(), changes, options),

@@ -178,6 +178,12 @@ class FakeSharing extends RecordedCalls {
     await this.change(`${change.kind} ${node}`);
   }
 
+  role(name: string): RoleView {
+    const view = this.roles().find((one) => one.name === name);
+    if (!view) throw new ControlError("not-found", `there is no role '${name}'`);
+    return view;
+  }
+
   roles(): RoleView[] {
     this.enter("roles");
     return this.roleViews;

@@ -26,7 +26,7 @@ export class FakeCluster {
   /** Settings of roles, as they were put. */
   readonly roles = new Map<string, Json>();
   readonly #fakeNotify = new FakeNotify();
-  readonly #fakeRoles = new FakeRoles(this.roles);
+  readonly fakeRoles = new FakeRoles(this.roles);
   /** As they were put. */
   readonly jobs = new Map<string, JobInput>();
   readonly fakeJobs = new FakeJobs(this.jobs);
@@ -127,7 +127,7 @@ export class FakeCluster {
     const question = [asked.method, asked.url ?? "", body] as const;
     return (
       this.things?.answer(...question) ??
-      this.#fakeRoles.answer(...question) ??
+      this.fakeRoles.answer(...question) ??
       this.#fakeNotify.answer(...question) ??
       this.fakeJobs.answer(...question) ??
       this.#fakePrincipals.answer(...question) ??

@@ -5,6 +5,11 @@ const inUse: Json = { name: "services", weight: 1, guarantee: {}, limit: {}, sta
 
 /** The API's routes for roles. */
 export class FakeRoles {
+  /** The caller may see no role. */
+  isHidden = false;
+  /** Agents before 0.5.0 answer only the list. */
+  hasOnlyList = false;
+
   /** Settings by role. */
   constructor(private readonly roles: Map<string, Json>) {}
 
@@ -13,7 +18,7 @@ export class FakeRoles {
     const asked = /^\/v1\/roles(?:\/(.+))?$/.exec(path);
     if (!asked) return undefined;
     const name = decodeURIComponent(asked[1] ?? "");
-    if (method === "GET") return [200, [inUse, ...[...this.roles.values()].map(viewOf)]];
+    if (method === "GET") return this.read(name);
     if (method === "PUT") {
       const role = { guarantee: {}, limit: {}, ...(JSON.parse(body) as Json) };
       this.roles.set(name, role);
@@ -22,6 +27,15 @@ export class FakeRoles {
     return this.roles.delete(name)
       ? [204, undefined]
       : [404, { code: "not-found", detail: `there is no role '${name}'` }];
+  }
+
+  private read(name: string): [number, unknown] {
+    const all = this.isHidden ? [] : [inUse, ...[...this.roles.values()].map(viewOf)];
+    if (name === "") return [200, all];
+    if (this.hasOnlyList) return [405, { code: "method-not-allowed", detail: "PUT or DELETE" }];
+    if (this.isHidden) return [403, { code: "forbidden", detail: `may not see role '${name}'` }];
+    const found = all.find((one) => one["name"] === name);
+    return found ? [200, found] : [404, { code: "not-found", detail: "there is no such role" }];
   }
 }
 

@@ -114,3 +114,18 @@ test("a cluster that does not answer leaves the role as it was last seen", async
   expect(read.state).toEqual(role.state);
   expect(read.warnings).toMatchObject([{ summary: "Role 'eng/web' could not be refreshed" }]);
 });
+
+test("a role that the caller may not see does not count as deleted", async () => {
+  const role = await terraform.apply(config);
+  cluster.fakeRoles.isHidden = true;
+  const read = await terraform.read(role);
+  expect(read.error).toContain("May not see role 'eng/web'");
+  cluster.fakeRoles.isHidden = false;
+  expect((await terraform.read(role)).state).toEqual(role.state);
+});
+
+test("an older cluster's list finds a role", async () => {
+  await terraform.apply(config);
+  cluster.fakeRoles.hasOnlyList = true;
+  expect((await terraform.import("eng/web")).state).toMatchObject({ name: "eng/web", weight: 1 });
+});

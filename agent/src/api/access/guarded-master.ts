@@ -179,9 +179,13 @@ function guardedFrameworks(
 function guardedRoles(
   master: MasterControl,
   access: Access,
-): Part<"roles" | "putRole" | "changeRoles" | "deleteRole"> {
+): Part<"roles" | "role" | "putRole" | "changeRoles" | "deleteRole"> {
   return {
     roles: () => master.roles().filter(({ name }) => access.may("read", name)),
+    role: (name) => {
+      access.demand("read", name, `see role '${name}'`);
+      return master.role(name);
+    },
     putRole: async (role) => {
       access.demand("operate", role.name, `change role '${role.name}'`);
       return master.putRole(role);

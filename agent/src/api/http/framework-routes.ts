@@ -17,6 +17,7 @@ export const frameworkRoutes: readonly MasterRoute[] = [
   serve(api.teardown, (master, request) => master.teardown(nameOf(request))),
   serve(api.listOffers, listOffers),
   serve(api.roles, (master) => master.roles()),
+  serve(api.role, (master, request) => master.role(nameOf(request))),
   serve(api.putRole, putRole),
   serve(api.deleteRole, (master, request) => master.deleteRole(nameOf(request))),
   serve(api.principals, (master) => master.principals()),

@@ -119,6 +119,8 @@ describe("a principal may do by HTTP what its rights say", () => {
     ["DELETE", "/v1/services/web", "ann", undefined, 403],
     ["GET", "/v1/services/web", "eve", undefined, 403],
     ["GET", "/v1/services/web", "ann", undefined, 404],
+    ["GET", "/v1/roles/eng", "eve", undefined, 403],
+    ["GET", "/v1/roles/eng%2Fnone", "bob", undefined, 404],
     ["GET", "/v1/jobs/report", "ann", undefined, 403],
     ["GET", "/v1/volumes/data", "ann", undefined, 403],
     ["GET", "/v1/services/web/why", "eve", undefined, 403],

@@ -17,6 +17,12 @@ export function readRoles(term: Term): RoleView[] {
   return term.kernel.roles();
 }
 
+export function readRole(term: Term, name: string): RoleView {
+  const view = readRoles(term).find((one) => one.name === name);
+  if (view) return view;
+  throw new ControlError("not-found", `there is no role '${name}'; 'covey roles' lists them`);
+}
+
 /** Accepts any quota and weight: what the cluster cannot fulfil today it may fulfil tomorrow. */
 export async function putRole(term: Term, role: RoleTerms): Promise<RoleView> {
   const { name } = role;

@@ -123,6 +123,8 @@ export interface FrameworksControl {
   supplyOf(frameworkId: string, role?: string): Supply;
   /** Throws `recovering` or `store-unavailable` if the store has not been read in this term. */
   roles(): RoleView[];
+  /** Throws as `roles` does, and `not-found`. */
+  role(name: string): RoleView;
   /**
    * Durable when it resolves. Throws `invalid` for an impossible name, or for a guarantee above the
    * limit.

@@ -1,4 +1,5 @@
-import type { RoleView } from "@covey/agent/contract";
+import { ApiError, isMissing, type RoleView } from "@covey/agent/contract";
+import type { CoveyClient } from "../../client";
 import { isUnknown, withProviderData } from "../../plugin";
 import type { OperationContext, Unknown } from "../../plugin";
 import { type Listed, plannedId } from "../declared";
@@ -17,7 +18,7 @@ const listed: Listed<RoleView> = {
 export const role: DeclaredResource<RoleView, RoleModel> = {
   noun: "Role",
   undo: (name) => `'covey roles unset ${name}'`,
-  find: async (client, name) => (await listed.all(client)).find((one) => one.name === name),
+  find: findRole,
   listed,
   remove: (client, name) => client.deleteRole(name),
   staysInOldCluster: true,
@@ -39,6 +40,21 @@ export const roleResource = withProviderData<ProviderData>().resource({
   validate: (context, config) => refuseLimitBelowGuarantee(context, config),
   modifyPlan: (_context, { planned }) => ({ ...planned, id: plannedId(planned) }),
 });
+
+/**
+ * The list leaves out the roles that the caller may not see, so only a question by name proves a
+ * deletion. Agents before 0.5.0 have only the list.
+ */
+async function findRole(client: CoveyClient, name: string): Promise<RoleView | undefined> {
+  try {
+    const found = await client.role(name);
+    return found.stated ? found : undefined;
+  } catch (error) {
+    if (isMissing(error)) return undefined;
+    if (!(error instanceof ApiError) || error.problem.code !== "method-not-allowed") throw error;
+    return (await listed.all(client)).find((one) => one.name === name);
+  }
+}
 
 /** Refuses a limit below the guarantee, as the cluster would, before anything is sent. */
 function refuseLimitBelowGuarantee({ diagnostics }: OperationContext, config: RolePlan): void {
