@@ -46,6 +46,6 @@ it("answers a burst of calls over few connections", async () => {
     socket.on("close", () => open--);
   });
   const answers = await Promise.all(Array.from({ length: 300 }, () => ask()));
-  expect(answers.filter(({ status }) => status === 200)).toHaveLength(300);
+  expect(answers).toMatchObject(Array(300).fill({ status: 200 }));
   expect(most).toBeLessThanOrEqual(32);
 });

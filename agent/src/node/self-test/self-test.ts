@@ -151,8 +151,7 @@ export class SelfTest {
   private async testIfDue(): Promise<void> {
     const { clock, logDriver } = this.world;
     if (logDriver) await logDriver.check(this.mustTest).then(() => this.publish());
-    // An overloaded machine has not changed, and tests would keep it overloaded.
-    const fingerprint = (await this.world.fingerprint()) ?? this.tested?.fingerprint ?? "";
+    const fingerprint = this.orUnchanged(await this.world.fingerprint());
     this.noteNetworks();
     if (this.stopped || !this.isDue(fingerprint) || this.waitsForNetworks()) return;
     this.mustTest = false;
@@ -164,6 +163,11 @@ export class SelfTest {
     this.dueMs = clock.nowMs() + (hasPassed ? routineMs : this.retryMs());
     this.failedRounds = hasPassed ? 0 : this.failedRounds + 1;
     this.publish();
+  }
+
+  /** An overloaded machine has not changed, and tests would keep it overloaded. */
+  private orUnchanged(fingerprint: string | undefined): string {
+    return fingerprint ?? this.tested?.fingerprint ?? "";
   }
 
   /** A test without a verdict may have been starved by the tests of the machine's other nodes. */
