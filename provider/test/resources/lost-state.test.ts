@@ -1,12 +1,21 @@
+import { once } from "node:events";
 import * as fs from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { recoveryFileName, recoveryText } from "@covey/agent/contract";
 import { UNKNOWN, withProviderData } from "../../src/plugin";
 import { InProcessTerraform } from "../../src/plugin/testing";
-import { clusterResource, LostState, nodeResource, StoredState } from "../../src/resources";
+import {
+  clusterResource,
+  LostState,
+  nodeResource,
+  roleResource,
+  StoredState,
+} from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
-import { authority, clusterName, joinKey, type Model, providerData } from "./driver";
+import { accessKey, authority, clusterName, joinKey, type Model, providerData } from "./driver";
+import { FakeCluster } from "./fake-cluster";
 
 const voters = { a: "10.0.0.1" };
 const cluster = { name: clusterName, voters };
@@ -33,7 +42,7 @@ function putState(stack: string): void {
 }
 
 /** The errors of one plan of the stack `shop`, which creates these resources. */
-async function errorsOf(resources: Record<string, Model>): Promise<string> {
+async function errorsOf(resources: Record<string, Model> | [string, Model][]): Promise<string> {
   const file = join(folder, "terraform.shop.tfstate");
   const place = { folder, file, stack: "shop", workspace: "default" };
   const lost = new LostState(place, new StoredState(place, undefined));
@@ -44,12 +53,12 @@ async function errorsOf(resources: Record<string, Model>): Promise<string> {
       version: "0.0.0",
       schema: { attributes: {} },
       configure: () => providerData(),
-      resources: [clusterResource, nodeResource].map((one) => lost.watching(one)),
+      resources: [clusterResource, nodeResource, roleResource].map((one) => lost.watching(one)),
     }),
   );
   await terraform.configure();
   const errors: string[] = [];
-  for (const [type, config] of Object.entries(resources)) {
+  for (const [type, config] of Array.isArray(resources) ? resources : Object.entries(resources)) {
     const { diagnostics } = await terraform.plan(type, config);
     errors.push(...diagnostics.filter((one) => one.severity === "error").map((one) => one.detail));
   }
@@ -97,4 +106,36 @@ test("a fresh checkout is refused if a machine has the node already", async () =
   const tls = { ca: authority.certificate };
   put("agent.json", JSON.stringify({ cluster: clusterName, node: "a", tls }));
   expect(await plan()).toMatch(/already has its node 'a'.*'covey recover-state --stack shop'/s);
+});
+
+describe("a stack without a state that deploys to the cluster of another", () => {
+  const roles = (count: number, key: string): [string, Model][] =>
+    Array.from({ length: count }, (_, at) => ["covey_role", { name: `r${at}`, cluster: key }]);
+
+  it("is refused if the cluster has one of its things", async () => {
+    const other = await FakeCluster.make();
+    try {
+      const key = accessKey([await other.listen()]);
+      other.roles.set("r2", { name: "r2", weight: 2, guarantee: {}, limit: {} });
+      expect(await errorsOf(roles(2, key))).toBe("");
+      expect(await errorsOf(roles(3, key))).toContain(remedy);
+    } finally {
+      await other.close();
+    }
+  });
+
+  it("asks a cluster that does not answer only for its first resource", async () => {
+    let connections = 0;
+    const broken = createServer((socket) => void (++connections && socket.destroy()));
+    await once(broken.listen(0, "127.0.0.1"), "listening");
+    try {
+      const key = accessKey([`https://127.0.0.1:${(broken.address() as AddressInfo).port}`]);
+      expect(await errorsOf(roles(1, key))).toBe("");
+      const forOne = connections;
+      expect(await errorsOf(roles(30, key))).toBe("");
+      expect([forOne > 0, connections]).toEqual([true, 2 * forOne]);
+    } finally {
+      broken.close();
+    }
+  });
 });

@@ -20,3 +20,13 @@ it.each([
     await cluster.close();
   }
 });
+
+it("asks for the cluster's isolation once for all new services of a plan", async () => {
+  const { cluster, config, terraform } = await aService();
+  try {
+    for (const name of ["a", "b", "c"]) await terraform.plan({ ...config, name });
+    expect(cluster.requests.filter((one) => one === "GET /v1/status")).toHaveLength(1);
+  } finally {
+    await cluster.close();
+  }
+});

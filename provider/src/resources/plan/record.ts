@@ -3,7 +3,7 @@
  * is the provider's only memory of a plan. Its entries are keyed by cluster, type and name, because
  * one stack may have several clusters with equal names in them.
  */
-import type { Claim, OwnersView } from "@covey/agent/contract";
+import type { Claim, OwnersView, StatusView } from "@covey/agent/contract";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
@@ -30,6 +30,8 @@ export class ClusterPlan implements PlanPart {
   readonly said = new Set<string>();
   /** The cluster's answer to the question which stack owns what. */
   owners: Promise<OwnersView> | undefined;
+  /** The cluster's status, if a resource has asked for it. */
+  status: Promise<StatusView | undefined> | undefined;
   /** The cluster's things by name, for each kind that a refresh has asked for. */
   readonly lists = new Map<object, Promise<ReadonlyMap<string, unknown>>>();
   /** The APIs of the nodes whose refresh has begun. */

@@ -1,6 +1,7 @@
 /** Refuses a plan that would create again what a lost state had. */
 import { recoverStateCommand, recoveryFileName } from "@covey/agent/contract";
 import type { StatePlace } from "@covey/agent/files";
+import { UnreachableError } from "../../client";
 import {
   type Connection,
   InstallError,
@@ -32,6 +33,8 @@ export class LostState {
   /** The clusters that Terraform has shown with a state. A replacement is planned like a creation. */
   readonly #storedClusters = new Set<unknown>();
   readonly #newClusters = new Set<string>();
+  /** The keys of the clusters that have not answered. Otherwise each new resource would wait for them. */
+  readonly #silentClusters = new Set<string>();
   #hasSeenState = false;
   #hasRefused = false;
   readonly #command: string;
@@ -148,18 +151,28 @@ export class LostState {
     if (typeof name !== "string" || typeof cluster !== "string") return undefined;
     if (this.#hasSeenState || this.#newClusters.size > 0 || definition.type === "covey_image")
       return undefined;
+    if (this.#silentClusters.has(cluster)) return undefined;
     if (await this.stored.hasResources()) return undefined;
     const providerData = { ...context.providerData, accessKey: cluster };
-    const find = async (): Promise<unknown> =>
-      definition.import?.({ ...context, providerData }, name);
-    // The apply reports a cluster that it cannot ask.
-    if (!(await find().catch(() => undefined))) return undefined;
+    const find = (): unknown => definition.import?.({ ...context, providerData }, name);
+    if (!(await this.#orNothing(cluster, find))) return undefined;
     const noun = definition.type.replace("covey_", "").replaceAll("_", " ");
     return new PluginError(
       `Terraform's state is empty, but ${noun} '${name}' exists already`,
       `If this stack has deployed it, its state is lost. An interrupted deploy can leave an empty state.\n\n${this.#remedy()}\n\nIf another stack has deployed it, give this ${noun} another name.`,
       ["name"],
     );
+  }
+
+  /** The apply reports a cluster that it cannot ask. */
+  async #orNothing(cluster: string, find: () => unknown): Promise<unknown> {
+    try {
+      return await find();
+    } catch (error) {
+      if (error instanceof PluginError && error.cause instanceof UnreachableError)
+        this.#silentClusters.add(cluster);
+      return undefined;
+    }
   }
 
   #lost(sign: string, anew: string): PluginError {

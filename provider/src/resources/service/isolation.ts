@@ -31,8 +31,10 @@ export async function warnOfLostIsolation(
 
 /** The stack that has the nodes knows of the network, so its services leave it only on purpose. */
 async function isGuestOfIsolatingCluster(context: Context, { cluster }: ServicePlan) {
-  const { declared } = context.providerData.plan.in(cluster);
-  if (declared.some(({ type }) => type === "covey_node")) return false;
-  const status = await askBriefly(context, cluster, (client, call) => client.status(call));
+  const plan = context.providerData.plan.in(cluster);
+  if (plan.declared.some(({ type }) => type === "covey_node")) return false;
+  const status = await (plan.status ??= askBriefly(context, cluster, (client, call) =>
+    client.status(call),
+  ));
   return (status?.network?.isolation ?? "off") !== "off";
 }
