@@ -59,7 +59,9 @@ export async function removeRemains(): Promise<void> {
  * first, so that they recreate nothing.
  */
 export async function removeCluster(cluster: string, folder: string): Promise<void> {
-  await waitFor({ what: "the cluster's processes to end", deadlineMs: 20_000, everyMs: 50 }, () => {
+  // One look at the processes can take a minute on a machine that too many nodes overload.
+  const patience = { deadlineMs: 300_000, everyMs: 50 };
+  await waitFor({ what: "the cluster's processes to end", ...patience }, () => {
     const left = processesOf(folder);
     for (const { pid } of left) signalProcess(pid, "SIGKILL");
     const names = left.map(({ pid, command }) => `${pid} ${command.slice(0, 60)}`).join("; ");
