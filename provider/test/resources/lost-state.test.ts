@@ -126,7 +126,10 @@ describe("a stack without a state that deploys to the cluster of another", () =>
 
   it("asks a cluster that does not answer only for its first resource", async () => {
     let connections = 0;
-    const broken = createServer((socket) => void (++connections && socket.destroy()));
+    const broken = createServer((socket) => {
+      connections++;
+      socket.destroy();
+    });
     await once(broken.listen(0, "127.0.0.1"), "listening");
     try {
       const key = accessKey([`https://127.0.0.1:${(broken.address() as AddressInfo).port}`]);
