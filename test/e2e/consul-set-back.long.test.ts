@@ -31,6 +31,8 @@ describeWith("Docker", engineProbe, "what is reserved on a node", () => {
     test("survives the restore of an older backup of Consul, and the death of the master", async () => {
       const backup = join(cluster.agent("n1").dataDir, "consul.backup");
       consul("snapshot", "save", backup);
+      expect(stored()).toBe("");
+      const before = await cluster.master();
       const resource = {
         name: "cpus",
         type: "SCALAR",
@@ -44,8 +46,13 @@ describeWith("Docker", engineProbe, "what is reserved on a node", () => {
       expect(stored()).toContain('"role":"eng"');
 
       consul("snapshot", "restore", backup);
-      expect(stored()).toBe("");
-      const { name: master, term } = await cluster.master();
+      const { name: master, term } = await waitFor(
+        { what: "the master to step down by itself", deadlineMs: 60_000 },
+        async () => {
+          const found = await cluster.master();
+          return found.term > before.term ? found : undefined;
+        },
+      );
       await cluster.kill(master);
       const others = cluster.agents.map(({ name }) => name).filter((name) => name !== master);
       await cluster.withClient(

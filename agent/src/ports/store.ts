@@ -19,9 +19,12 @@ export type CommitResult =
 export interface Store {
   /**
    * Claims the store for `term` and returns its content. `fenced`: a higher term has claimed it.
+   * `onSetBack` is called if a running `watch` sees the store return to an earlier content, which
+   * the fence does not show if that content is from the same term.
    */
   claim(
     term: number,
+    onSetBack?: () => void,
   ): Promise<
     | { readonly kind: "claimed"; readonly state: DesiredState }
     | Exclude<CommitResult, { kind: "committed" }>

@@ -1,16 +1,21 @@
 import { type ChannelListener, subscribe, unsubscribe } from "node:diagnostics_channel";
+import { mkdtempSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { run } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { ConsulContents } from "../../src/adapters/consul/store/contents";
 import { watchPrincipals } from "../../src/adapters/consul/store/principals";
 import { createConsulStore } from "../../src/adapters/consul/store/store";
 import type { DesiredChange, DesiredState } from "../../src/model/desired-state";
+import { applyChange, emptyDesiredState } from "../../src/model/desired-state";
 import type { ServiceSpec } from "../../src/model/service";
 import type { Store } from "../../src/ports/store";
 import { describeWith } from "../needs";
 import { serviceSpec } from "../samples/specs";
-import { consulProbe } from "./consul-binary";
+import { consulBinary, consulProbe } from "./consul-binary";
 import { ManagedServers, net } from "./managed-servers";
 import { storeContract } from "./store-contract";
 
@@ -76,6 +81,73 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     });
     expect((await store.claim(7)).kind).toBe("claimed");
     expect(await store.commit(7, [put(serviceSpec("web"))])).toEqual({ kind: "committed" });
+  });
+
+  describe("a restored snapshot", () => {
+    const ends: AbortController[] = [];
+    let folder = "";
+
+    beforeAll(() => {
+      folder = mkdtempSync(join(tmpdir(), "covey-snapshot-"));
+    });
+    afterAll(() => {
+      for (const end of ends) end.abort();
+      rmSync(folder, { recursive: true });
+    });
+
+    const snapshot = (verb: string): Promise<string> => {
+      const env = { ...process.env, CONSUL_HTTP_ADDR: address, CONSUL_HTTP_TOKEN: servers.token };
+      return run(consulBinary(), ["snapshot", verb, join(folder, "snapshot")], { env });
+    };
+
+    /** A store of its own, which its master and an earlier master follow. */
+    async function followed(count: number, term: number, change: DesiredChange) {
+      cluster = `c${++clusters}`;
+      const [master, earlier] = [open(), open({ node: "n2" })];
+      const told: string[] = [];
+      const seen = new Map<Store, DesiredState>();
+      const end = new AbortController();
+      ends.push(end);
+      for (const one of [master, earlier]) one.watch((state) => seen.set(one, state), end.signal);
+      await earlier.claim(1, () => told.push("the earlier master"));
+      await master.claim(2, () => told.push("term 2"));
+      const services = Array.from({ length: count }, (_, at) => put(serviceSpec(`web-${at}`)));
+      for (let at = 0; at < count; at += 50) await master.commit(2, services.slice(at, at + 50));
+      const saved = services.reduce(applyChange, { ...emptyDesiredState, term: 2 });
+      // A restore wakes no watch, so the answer comes when the wait of 25 s is over.
+      const bothSee = (state: DesiredState) =>
+        waitFor({ what: "the watches to follow", deadlineMs: 45_000, everyMs: 500 }, () => {
+          expect([seen.get(master), seen.get(earlier)]).toEqual([state, state]);
+          return true;
+        });
+      const goOn = async (): Promise<void> => {
+        if (term > 2) {
+          const claimed = await master.claim(term, () => told.push(`term ${term}`));
+          expect(claimed).toEqual({ kind: "claimed", state: { ...saved, term } });
+        }
+        await master.commit(term, [change]);
+        await bothSee({ ...applyChange(saved, change), term });
+      };
+      return { term, told, goOn, untilRestored: () => bothSee(saved) };
+    }
+
+    test("is reported to the master alone, whatever it lacks, in a small and a large store", async () => {
+      const stores = [];
+      for (const count of [1, 500])
+        stores.push(
+          await followed(count, 2, put(serviceSpec("new"))),
+          await followed(count, 2, put(serviceSpec("web-0", { instances: 7 }))),
+          await followed(count, 2, { kind: "delete-service", name: "web-0" }),
+          await followed(count, 3, put(serviceSpec("new"))),
+        );
+      await snapshot("save");
+      for (const { goOn } of stores) await goOn();
+      expect(stores.flatMap(({ told }) => told)).toEqual([]);
+
+      await snapshot("restore");
+      for (const { untilRestored } of stores) await untilRestored();
+      expect(stores.map(({ told }) => told)).toEqual(stores.map(({ term }) => [`term ${term}`]));
+    }, 120_000);
   });
 
   test("a follower of a large store reads only the difference, however much it has missed", async () => {

@@ -22,6 +22,7 @@ describe("the records of a built-in framework", () => {
       committed: () => heard.push("committed"),
       unavailable: (reason) => heard.push(reason),
       fenced: (by) => heard.push(`fenced by ${by}`),
+      setBack: () => heard.push("set back"),
     });
     writer.start();
     return writer;

@@ -38,6 +38,8 @@ export interface WriterEvents {
   /** The store has become unavailable. */
   unavailable(reason: string): void;
   fenced(term: number): void;
+  /** The store has returned to an earlier content, so what the term has read is outdated. */
+  setBack(): void;
 }
 
 /**
@@ -76,7 +78,7 @@ export class DesiredWriter {
     private readonly events: WriterEvents,
   ) {
     this.state = lastDesired;
-    this.claims = new RestoringClaim(world.store, term);
+    this.claims = new RestoringClaim(world.store, term, () => events.setBack());
   }
 
   get desired(): DesiredState {

@@ -24,10 +24,11 @@ export class RestoringClaim {
   constructor(
     private readonly store: Store,
     private readonly term: number,
+    private readonly onSetBack: () => void,
   ) {}
 
   async claim(): Promise<Claimed> {
-    const result = await (this.finishing ?? this.store.claim(this.term));
+    const result = await (this.finishing ?? this.store.claim(this.term, this.onSetBack));
     if (result.kind !== "claimed") return result;
     if (!isRestoring(result.state)) {
       this.hasClaimed = true;
@@ -57,7 +58,7 @@ export class RestoringClaim {
       const result = await write;
       if (result.kind !== "committed") return result;
     }
-    return store.claim(term);
+    return store.claim(term, this.onSetBack);
   }
 
   /** Each write is prepared when the one before has ended, so a large restore holds no turn for long. */

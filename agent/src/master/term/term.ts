@@ -119,6 +119,7 @@ export class Term {
       committed: (state, changes) => this.committed(state, changes),
       unavailable: (reason) => this.storeAway(reason),
       fenced: (higher) => this.onOver(higher, `term ${higher} has taken the store`),
+      setBack: () => this.onOver(term, "an older snapshot of Consul was restored"),
     });
     this.audit = new AuditLog(term, world.clock, this.writer);
     this.memberNews = new MemberNews(world.members());

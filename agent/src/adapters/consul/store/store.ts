@@ -78,6 +78,7 @@ class ConsulStore implements Store {
   private readonly call: ConsulCall;
   private readonly layout: Layout;
   private claimed: { readonly term: number; readonly index: number } | undefined;
+  private onSetBack: (() => void) | undefined;
   /** The state as last read; its values replace stored values that became unreadable. */
   private known: DesiredState = emptyDesiredState;
   /** The stored values from which `known` was read, by key. */
@@ -94,7 +95,8 @@ class ConsulStore implements Store {
     this.reader = keyReader(createRepeatableCall(options), this.datacenter(), callDeadlineMs);
   }
 
-  claim(term: number): Promise<Claimed> {
+  claim(term: number, onSetBack?: () => void): Promise<Claimed> {
+    this.onSetBack = onSetBack;
     return this.orUnavailable(() => this.tryClaim(term));
   }
 
@@ -165,6 +167,7 @@ class ConsulStore implements Store {
   watch(listener: (state: DesiredState) => void, signal: AbortSignal): void {
     const { log } = this.options;
     let told: DesiredState | undefined;
+    let last = { index: 0, termIndex: 0 };
     let isLarge = false;
     const query = (): Record<string, string> => {
       isLarge = this.isLarge();
@@ -175,6 +178,8 @@ class ConsulStore implements Store {
       if (read.kind !== "done") throw new Error(read.reason);
       const decoded = await this.decode(read.pairs);
       if (signal.aborted) return;
+      const isEarlier = answer.index < last.index && last.termIndex === this.claimed?.index;
+      last = { index: answer.index, termIndex: decoded.termIndex };
       // Without a term, nobody has claimed this store or it was emptied. An empty state would
       // overwrite the copies from which the cluster can be restored.
       if (decoded.term === undefined) {
@@ -188,6 +193,8 @@ class ConsulStore implements Store {
       if (isDeepStrictEqual(decoded.state, told)) return;
       told = decoded.state;
       listener(decoded.state);
+      // A lower index alone proves nothing: it also falls when Consul forgets a deleted key.
+      if (isEarlier) this.onSetBack?.();
     };
     const target = {
       call: this.call,
