@@ -102,7 +102,12 @@ it("one server runs both applications, after their own migrations", async () => 
     "members: 3": "members: 1",
   });
   await reader.take([init!, ...editsOf(rest), ...withDatabase]);
-  await reader.take(tutorial("Back up the database", { "members: 3": "members: 1" }));
+  await reader.take(
+    tutorial("Back up the database", {
+      "members: 3": "members: 1",
+      "from orders": "from django_migrations",
+    }),
+  );
   await reader.take(
     tutorial("Add a second app", {
       '"python3", "migrate.py"': '"node", "migrate.cjs"',
