@@ -173,7 +173,9 @@ it("with a host dead, the others serve a renewed certificate", async () => {
   });
   await reader.lab.boot("h3");
   await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));
-  const all = new Set(await serials("h1", "h2", "h3"));
+  // An instance that is still starting is no problem. Its first answer must have the new certificate.
+  const returned = await waitFor({ what: "h3 to answer", ...settles }, () => serials("h3"));
+  const all = new Set([...returned, ...(await serials("h1", "h2"))]);
   expect([all.size, all.has(before!)]).toEqual([1, false]);
 });
 
