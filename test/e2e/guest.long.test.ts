@@ -117,6 +117,7 @@ beforeAll(async () => {
       ...Object.fromEntries(["npm", "npx"].map((name) => [name, programOnPath(name)])),
       ...Object.fromEntries(["terraform", "consul"].map((name) => [name, join(binDir, name)])),
       node: process.execPath,
+      ssh: join(__dirname, "ssh-of-home.sh"),
     },
     env: { ...(await npmOfMachine()), CHECKPOINT_DISABLE: "1" },
     commandWithinMs: 2_400_000,
@@ -128,9 +129,12 @@ beforeAll(async () => {
     publishImages(),
     packForNpm(user.home).then((packed) => user.runs("npm", "install", packed)),
   ]);
-  mkdirSync(join(user.home, ".ssh"));
-  cpSync(guest.keyFile, join(user.home, ".ssh/id_ed25519"));
-  cpSync(guest.knownHostsFile, join(user.home, ".ssh/known_hosts"));
+  const at = (name: string): string => join(user.home, ".ssh", name);
+  const [key, known] = [at("id_ed25519"), at("known_hosts")];
+  mkdirSync(at(""));
+  cpSync(guest.keyFile, key);
+  cpSync(guest.knownHostsFile, known);
+  writeFileSync(at("config"), `IdentityFile ${key}\nUserKnownHostsFile ${known}\n`);
   cpSync(join(__dirname, "guest/app"), join(user.folder, "app"), { recursive: true });
 });
 
