@@ -106,6 +106,28 @@ describe("a firm task", () => {
     await reaches("crunch", 16, 10_000);
   });
 
+  it.each<[string, () => Promise<unknown>]>([
+    ["a service", () => world.put(firm("late"))],
+    ["a job", () => world.settled(cluster.jobs.startRun("late", { args: [], env: {} }))],
+    [
+      "a one-off command",
+      () => {
+        const request = { command: ["sh"], env: {}, tty: false, stdin: false, key: "k1" };
+        return world.settled(cluster.jobs.startOneOff("late", request));
+      },
+    ],
+  ])("of %s gets room although no node has anything left to offer", async (kind, start) => {
+    for (const name of ["front", "bus"]) await world.settled(world.services().deleteService(name));
+    if (kind !== "a service") await cluster.putJob({ name: "late", image: "job:1", cpus: 1 });
+    await world.put({ ...filler("crunch"), cpus: 1 });
+    await reaches("crunch", 16);
+    await start();
+    await reaches("crunch", 15, 10_000);
+    const all = () => [...world.machines.values()].flatMap((machine) => machine.running());
+    await world.waitFor("its container", () => all().length === 16, 10_000);
+    expect(count("crunch")).toBe(15);
+  });
+
   it("takes nothing below a min, and nothing on a node where it could not run", async () => {
     await fill(15);
     await world.put(firm("big", { cpus: 2, memMiB: 300 }));

@@ -465,7 +465,9 @@ export class JobsScheduler {
     switch (event.kind) {
       case "offers": {
         const { calls, left } = this.oneOffs.useOffers(event.offers);
-        return left.length > 0 ? [...calls, ...useOffers(state, left, at)] : calls;
+        // An event without offers tells the runs that all nodes are full, so that they preempt.
+        const isUsedUp = left.length === 0 && event.offers.length > 0;
+        return isUsedUp ? calls : [...calls, ...useOffers(state, left, at)];
       }
       case "update":
         if (oneOffOf(event.spec)) return this.oneOffs.takeStatus(event, at);
