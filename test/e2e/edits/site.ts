@@ -152,6 +152,7 @@ export class Site {
         this.#covey.json("services"),
         this.#covey.json("tasks"),
       ]);
+      const names = new Set(services.map(({ spec }) => spec.name));
       const busy = [
         ...services
           .filter(
@@ -161,6 +162,10 @@ export class Site {
         ...tasks
           .filter(({ state }) => /STAGING|STARTING|KILLING/.test(state))
           .map(({ id, state }) => `${id} is ${state}`),
+        // A retired service leaves the list before its instances are told to stop.
+        ...tasks
+          .filter(({ service }) => service && !names.has(service))
+          .map(({ id }) => `${id} belongs to a removed service`),
       ];
       if (busy.length > 0) throw new Error(busy.join("; "));
       return true;
