@@ -8,20 +8,24 @@ import { coveyDir, repository } from "../paths";
 import type { FigureRow } from "./figure";
 import { withScratch } from "./scratch";
 
-/** Runs the bench of a checkout, with that checkout's packages and build. */
+/**
+ * Runs the bench of a checkout, with that checkout's packages and build. A failed bench gives no
+ * figures and no error, which would discard the turns that have been measured.
+ */
 export function benchIn(cwd: string, name: string, rounds: number): Promise<FigureRow[]> {
   // Within our scratch folder, the paths of its sockets would pass the limit of 104 bytes.
   const env = { ...process.env };
-  return withScratch(async () => {
+  return withScratch(async (interrupted) => {
     const words = ["run", "--silent", "bench", "--", name, "--json", "--rounds", String(rounds)];
     // It shares the terminal, so it gets Ctrl-C too, and cleans up while this process waits.
     const bench = spawn("npm", words, { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
     const [output] = await Promise.all([text(bench.stdout), once(bench, "close")]);
     // A missed goal also ends the bench with an error, so only its last line tells.
     const last = output.trimEnd().split("\n").at(-1) ?? "";
-    if (!last.startsWith("{"))
-      throw new Error(`bench '${name}' in ${cwd} gave no figures: see its error above`);
-    return (JSON.parse(last) as { figures: FigureRow[] }).figures;
+    if (last.startsWith("{")) return (JSON.parse(last) as { figures: FigureRow[] }).figures;
+    interrupted.throwIfAborted();
+    console.error(`bench '${name}' in ${cwd} gave no figures: see its error above`);
+    return [];
   });
 }
 

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV] [--turns N]` exits with 0 only
- * if every goal is met. `--against` takes turns with the bench of that commit; it may be repeated.
- * `--page` prints a Markdown table. `npm run bench` lists the names.
+ * if every goal is met and every turn gave figures. `--against` takes turns with the bench of that
+ * commit; it may be repeated. `--page` prints a Markdown table. `npm run bench` lists the names.
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
@@ -325,7 +325,8 @@ async function main(): Promise<number> {
   const missed = rows.filter((row) => !row.met);
   if (missed.length > 0) console.log(`missed: ${missed.map((row) => row.name).join(", ")}`);
   if (options.json) console.log(JSON.stringify({ name: bench.name, load, figures: rows }));
-  return missed.length === 0 ? 0 : 1;
+  const isCompared = earlier.flat().every((turn) => turn.length > 0);
+  return missed.length === 0 && isCompared ? 0 : 1;
 }
 
 runScript("bench failed", main);
