@@ -155,9 +155,7 @@ export class Site {
       const names = new Set(services.map(({ spec }) => spec.name));
       const busy = [
         ...services
-          .filter(
-            (one) => one.phase !== "running" || one.running !== one.updated || one.spec.retired,
-          )
+          .filter((one) => one.phase !== "running" || one.running !== one.updated || one.retired)
           .map(({ spec, phase, problem }) => `${spec.name} is ${phase}: ${problem}`),
         ...tasks
           .filter(({ state }) => /STAGING|STARTING|KILLING/.test(state))
