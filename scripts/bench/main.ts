@@ -325,8 +325,8 @@ async function main(): Promise<number> {
   const missed = rows.filter((row) => !row.met);
   if (missed.length > 0) console.log(`missed: ${missed.map((row) => row.name).join(", ")}`);
   if (options.json) console.log(JSON.stringify({ name: bench.name, load, figures: rows }));
-  const isCompared = earlier.flat().every((turn) => turn.length > 0);
-  return missed.length === 0 && isCompared ? 0 : 1;
+  const failedTurns = earlier.flat().filter((turn) => turn.length === 0);
+  return missed.length + failedTurns.length === 0 ? 0 : 1;
 }
 
 runScript("bench failed", main);
