@@ -45,7 +45,10 @@ describeWith("a lab", missingForLab, "a lost state", () => {
     await shop.checkOut(["h1"]);
     const refused = await shop.tries("cdktf", "deploy", "--auto-approve");
     expect(refused.text).toContain("'covey recover-state --stack shop'");
-    expect(refused.text).not.toContain("to add");
+    // Without the file only a node shows the loss, and Terraform has planned its cluster by then.
+    expect(refused.text).toContain("but then encountered a problem");
+    expect(refused.text.match(/covey_\w+(?=\S* \S+ will be created)/g)).toEqual(["covey_cluster"]);
+    expect(refused.text).not.toContain("Creating...");
     expect(fs.existsSync(file)).toBe(false);
     const startedMs = Date.now();
     expect(await covey("recover-state", copy)).toContain("the plan is empty");
