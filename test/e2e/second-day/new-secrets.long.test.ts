@@ -268,7 +268,8 @@ it("warns while a voter that died half-way is off, and completes after its boot"
   const tokens = (await Promise.all(voters.map(configOf))).map(({ token }) => token);
   const victim = voters[tokens.lastIndexOf(before.token)] ?? "";
   await lab.host(victim).kill();
-  expect((await startDeploy().ended).text).toContain(`Warning: Node '${victim}' is lost`);
+  // The victim's state has the old key, with which no voter can be asked about its death.
+  expect((await startDeploy().ended).text).toContain(`Error: Node '${victim}': could not connect`);
   expect((await project.plan()).text).toContain("The old secrets of cluster 'lab' may still work");
   await lab.boot(victim);
   expectDone(await startDeploy().ended);
