@@ -185,7 +185,7 @@ describe("a backup", () => {
     const [earlier, ...own] = await backups("shop");
     expect([earlier?.data, own.length]).toEqual(["other", 1]);
     const restore = (id: string) => place.covey("volumes", "restore", "shop", "--backup", id);
-    await expect(restore("latest")).rejects.toThrow("'latest' is ambiguous");
+    await expect(restore("latest")).rejects.toThrow("'latest' or a time is ambiguous");
     await restore(earlier?.id ?? "");
     expect(await waitFor("the files", patience, () => inside("shop", describeFiles))).toBe(files);
   });
