@@ -97,7 +97,10 @@ describe.each(Object.entries(kinds))("with a dead server, %s", (_, spec) => {
     const { version } = view();
     expect(version).not.toBe(before);
     expect(await updated()).toBeGreaterThanOrEqual(spec.sharedPorts ? ran : ran - 1);
-    expect(view()).toMatchObject({ updated: ran, healthy: ran, shortage: { lostNodes: [dead] } });
+    expect(view()).toMatchObject({ updated: ran, healthy: ran });
+    // The update can end while a new master still waits for the dead one's agent.
+    await cluster.until("the node's name", () => view().shortage?.lostNodes.length !== 0);
+    expect(view().shortage).toEqual({ state: "updated", lostNodes: [dead] });
 
     await cluster.pass(patienceMs);
     expect(versionsOn(living())).toEqual(Array(ran).fill(version));
