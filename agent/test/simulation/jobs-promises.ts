@@ -38,6 +38,8 @@ export interface JobsHistory {
   /** When the calendar of the world showed this time. */
   readonly timeOf: (calendarMs: number) => number;
   readonly nodes: readonly string[];
+  /** The latest time that a machine's calendar has shown. A master cannot know that it is ahead. */
+  readonly latestShownMs?: number;
 }
 
 const noMaster = "no master could start it in time";
@@ -49,7 +51,7 @@ const soonMs = 6000;
 export function brokenPromises(history: JobsHistory): string[] {
   return history.jobs.flatMap((job) =>
     [
-      ...lostRuns(job),
+      ...lostRuns(job, history),
       ...wrongRequests(job),
       ...falseReasons(job, history),
       ...forgottenLatest(job),
@@ -92,14 +94,15 @@ function dueOf(job: WatchedJob): number[] {
 }
 
 /** "0 runs lost": each due time has a container, or a record that says why not. */
-function lostRuns(job: WatchedJob): string[] {
+function lostRuns(job: WatchedJob, { latestShownMs = 0 }: JobsHistory): string[] {
   const { pauses = [] } = job;
   const ran = new Set(job.containers.filter(isTimed).map(({ forMs }) => forMs));
   const excused = job.runs.filter(({ state }) => state === "skipped" || state === "stopped");
   const isExcused = (time: number): boolean =>
     excused.some((run) => run.nominalMs <= time && time <= (run.untilMs ?? run.nominalMs));
   const lost = dueOf(job).filter((time) => !ran.has(time) && !isExcused(time));
-  const times = new Set(timesOf(job));
+  const shownUntilMs = Math.max(job.calendar.untilMs, latestShownMs);
+  const times = new Set(timesOf({ ...job, calendar: { ...job.calendar, untilMs: shownUntilMs } }));
   const extra = job.spec.schedule === undefined ? [] : [...ran].filter((time) => !times.has(time));
   const paused = [...ran].filter((time) =>
     pauses.some(({ pausedMs, resumingMs }) => pausedMs < time && time < resumingMs),

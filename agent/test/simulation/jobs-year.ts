@@ -45,6 +45,7 @@ export class JobsYear {
   between = 0;
   private readonly calm: { fromMs: number; untilMs: number }[] = [];
   private wellSinceMs: number | undefined;
+  private latestShownMs = 0;
   /** Of the whole time, by schedule and zone. */
   private readonly times = new Map<string, readonly number[]>();
   /** When the calendar was set forward, and to which time. */
@@ -212,8 +213,8 @@ export class JobsYear {
         pauses: pauses.get(name) ?? [],
       });
     }
-    const { calm, world } = this;
-    return { jobs, calm, nodes: world.names, timeOf: (ms) => this.timeOf(ms) };
+    const { calm, world, latestShownMs } = this;
+    return { jobs, calm, nodes: world.names, latestShownMs, timeOf: (ms) => this.timeOf(ms) };
   }
 
   /** Names the work that has not ended; undefined if there is none. */
@@ -236,7 +237,10 @@ export class JobsYear {
   }
 
   private look(): void {
-    const { clock } = this.world;
+    const { clock, names } = this.world;
+    // A clock that is set right before the next look can have got that much further.
+    const shown = names.map((name) => this.world.machine(name).time.wallMs() + lookMs);
+    this.latestShownMs = Math.max(this.latestShownMs, ...shown);
     if (!this.isWell()) {
       this.wellSinceMs = undefined;
       return;
