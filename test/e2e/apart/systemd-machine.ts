@@ -11,6 +11,12 @@ const name = "covey-sshtest-machine";
 const network = "covey-sshtest-net";
 const volume = "covey-sshtest-docker";
 const bootDeadlineMs = 180_000;
+/**
+ * On a kernel with IPv6, Docker writes to /proc/sys/net for each container. The rest of /proc/sys stays
+ * read-only, because it is shared with this machine.
+ */
+const bootCommand =
+  "mount -o bind /proc/sys/net /proc/sys/net && mount -o remount,bind,rw /proc/sys/net && exec /lib/systemd/systemd";
 
 /** Prevents packages from starting services during the build, when systemd does not run. */
 const recipe = (base: string): string => `FROM ${base}
@@ -73,7 +79,7 @@ export class SystemdMachine {
     await run("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", this.keyFile]);
     await this.remove();
     await run("docker", ["network", "create", "--subnet", "10.213.1.0/24", network]);
-    await run("docker", [...this.#runArguments(), image, "/lib/systemd/systemd"]);
+    await run("docker", [...this.#runArguments(), image, "sh", "-c", bootCommand]);
     await this.booted();
     await this.#admitUser();
     await this.#putTools();
