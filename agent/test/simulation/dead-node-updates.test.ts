@@ -98,8 +98,10 @@ describe.each(Object.entries(kinds))("with a dead server, %s", (_, spec) => {
     expect(version).not.toBe(before);
     expect(await updated()).toBeGreaterThanOrEqual(spec.sharedPorts ? ran : ran - 1);
     expect(view()).toMatchObject({ updated: ran, healthy: ran });
-    // The update can end while a new master still waits for the dead one's agent.
+    // Only a new master can still wait for the dead one's agent when the update ends.
+    const latestMs = world.clock.nowMs() + (seed % 2 === 1 ? 1000 : 0);
     await cluster.until("the node's name", () => view().shortage?.lostNodes.length !== 0);
+    expect(world.clock.nowMs()).toBeLessThanOrEqual(latestMs);
     expect(view().shortage).toEqual({ state: "updated", lostNodes: [dead] });
 
     await cluster.pass(patienceMs);
