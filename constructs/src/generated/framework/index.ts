@@ -198,8 +198,8 @@ export class Framework extends cdktf.TerraformResource {
       terraformResourceType: 'covey_framework',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,

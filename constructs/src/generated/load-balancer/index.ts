@@ -2545,8 +2545,8 @@ export class LoadBalancer extends cdktf.TerraformResource {
       terraformResourceType: 'covey_load_balancer',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,

@@ -3274,8 +3274,8 @@ export class Node extends cdktf.TerraformResource {
       terraformResourceType: 'covey_node',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,

@@ -332,8 +332,8 @@ export class Notify extends cdktf.TerraformResource {
       terraformResourceType: 'covey_notify',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,

@@ -62,8 +62,8 @@ export class CoveyProvider extends cdktf.TerraformProvider {
       terraformResourceType: 'covey',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       terraformProviderSource: 'registry.terraform.io/covey/covey'
     });

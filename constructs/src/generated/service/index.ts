@@ -6967,8 +6967,8 @@ export class Service extends cdktf.TerraformResource {
       terraformResourceType: 'covey_service',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.5.0',
-        providerVersionConstraint: '0.5.0'
+        providerVersion: '0.6.0',
+        providerVersionConstraint: '0.6.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,
