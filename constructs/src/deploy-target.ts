@@ -43,8 +43,7 @@ const loadBalancerUnits: Units<LoadBalancerProps> = {
 /** A cluster as the place of services, jobs and their volumes, whichever program owns its nodes. */
 export abstract class DeployTarget extends SystemTarget {
   readonly name: string;
-  /** Whether services and jobs run on the cluster network, unless they choose another. */
-  readonly hasNetwork: boolean;
+  readonly #asksForNetwork: boolean;
   protected readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
@@ -62,9 +61,14 @@ export abstract class DeployTarget extends SystemTarget {
       throw new Error(
         `cluster '${this.name}': network is known only at the deploy, but must be true, false or an object; its 'range' and 'isolation' may be known later`,
       );
-    this.hasNetwork = Boolean(network);
+    this.#asksForNetwork = Boolean(network);
     declareProvider(this);
     followMoves(this, { name: this.name, movedFrom });
+  }
+
+  /** Whether services and jobs run on the cluster network, unless they choose another. */
+  get hasNetwork(): boolean {
+    return this.#asksForNetwork;
   }
 
   /** The attribute `cluster` of each resource. */
@@ -212,7 +216,12 @@ export abstract class DeployTarget extends SystemTarget {
   }
 
   private placeOf(name: string, scope: Membership | undefined): InCluster {
-    return { name, scopeName: scope?.name, accessKey: this.reference, hasNetwork: this.hasNetwork };
+    return {
+      name,
+      scopeName: scope?.name,
+      accessKey: this.reference,
+      hasNetwork: () => this.hasNetwork,
+    };
   }
 
   /** A load balancer is a service, too, so their names must differ. */

@@ -263,10 +263,17 @@ export class Service extends Workload implements Linkable {
    * @throws Error if the service has no port, and is not on the cluster network
    */
   get link(): string {
-    if (this.#hasPorts || this.isOnClusterNetwork) return this.resource.name;
-    throw new Error(
-      `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
-    );
+    const refusals = (): string[] =>
+      this.#hasPorts || this.isOnClusterNetwork
+        ? []
+        : [
+            `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
+          ];
+    const [refusal] = refusals();
+    if (refusal !== undefined) throw new Error(refusal);
+    // A node that is added later may take the cluster's network away.
+    if (!this.#hasPorts) this.node.addValidation({ validate: refusals });
+    return this.resource.name;
   }
 
   /** Deploys the service after `node`, and destroys it before. */

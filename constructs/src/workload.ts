@@ -3,7 +3,7 @@ import type { Constraint } from "./constraint";
 import { containerConfig } from "./container";
 import type { ContainerOptions } from "./container";
 import type { Deployed } from "./depend-on";
-import { Construct, Fn, Token } from "./engine";
+import { Construct, Fn, Lazy, Token } from "./engine";
 import { filesConfig } from "./file";
 import type { File } from "./file";
 import type { ServiceConfig as ServiceResourceConfig } from "./generated/service";
@@ -165,8 +165,8 @@ export interface InCluster {
   readonly name: string;
   readonly scopeName?: string | undefined;
   readonly accessKey: string;
-  /** The cluster has a network. */
-  readonly hasNetwork?: boolean;
+  /** Whether the cluster has a network. That follows its nodes, which may be added later. */
+  readonly hasNetwork?: () => boolean;
 }
 
 /** Attributes that the resources of services and jobs have in common. */
@@ -214,7 +214,6 @@ export abstract class Workload extends Construct {
   readonly ports: readonly ServicePort[];
   /** The cluster network counts as a bridge. */
   readonly network: "bridge" | "host";
-  readonly isOnClusterNetwork: boolean;
   readonly env: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   readonly command: readonly string[] | undefined;
@@ -230,6 +229,8 @@ export abstract class Workload extends Construct {
   readonly volumes: readonly VolumeMount[];
   /** In messages: `service 'web'`. */
   protected readonly title: string;
+  /** undefined: the containers have chosen another network. */
+  readonly #hasNetwork: InCluster["hasNetwork"];
 
   protected constructor(
     scope: Construct,
@@ -249,7 +250,7 @@ export abstract class Workload extends Construct {
     this.gpus = atLeast(this.title, "gpus", config.gpus ?? 0, 0);
     this.ports = portsOf(this.title, config);
     this.network = config.network ?? "bridge";
-    this.isOnClusterNetwork = usesClusterNetwork(config);
+    this.#hasNetwork = choosesNetwork(config) ? undefined : config.hasNetwork;
     this.env = mapOf(config.env);
     this.labels = mapOf(config.labels);
     this.command = config.command && listOf(config.command);
@@ -263,6 +264,10 @@ export abstract class Workload extends Construct {
     this.artifacts = listOf(config.artifacts);
     this.files = mapOf(config.files);
     this.volumes = listOf(config.volumes);
+  }
+
+  get isOnClusterNetwork(): boolean {
+    return this.#hasNetwork?.() === true;
   }
 
   protected commonConfig(accessKey: string): Common {
@@ -294,7 +299,9 @@ export abstract class Workload extends Construct {
   }
 
   private networkWord(): string {
-    return this.isOnClusterNetwork ? "cluster" : this.network;
+    return Lazy.stringValue({
+      produce: () => (this.isOnClusterNetwork ? "cluster" : this.network),
+    });
   }
 
   private limit(): Pick<Common, "memoryLimitMib"> {
@@ -341,12 +348,8 @@ export abstract class Workload extends Construct {
   }
 }
 
-function usesClusterNetwork({
-  hasNetwork,
-  network,
-  container,
-}: WorkloadProps & InCluster): boolean {
-  return hasNetwork === true && network === undefined && container?.network === undefined;
+function choosesNetwork({ network, container }: WorkloadProps): boolean {
+  return network !== undefined || container?.network !== undefined;
 }
 
 function targetsOf(links: NonNullable<WorkloadProps["links"]>): Record<string, string> {
