@@ -67,6 +67,7 @@ const layers = {
     "node/encryption": { may: ["model", "ports"] },
     "node/images": { may: ["model", "ports"] },
     "node/one-offs": { may: ["model", "ports"] },
+    "node/shortage": { may: ["model", "ports"] },
     "node/renewal": { may: ["model", "ports"] },
     "node/network": { may: ["model", "ports"] },
     "node/routes": { may: ["model", "ports"] },

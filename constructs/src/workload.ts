@@ -63,14 +63,18 @@ export interface WorkloadProps {
   readonly volumes?: readonly VolumeMount[];
   /** Image of the containers, as Docker names it, or your own code: `Image.build("./app")`. */
   readonly image: string | Image;
-  /** Share of processors of each container. @default 0.1 */
+  /** Processors that are reserved for each container. It may also use idle ones. @default 0.1 */
   readonly cpus?: number;
-  /** Memory that is reserved for each container. @default 64 MiB */
+  /**
+   * Memory that is reserved for each container. If a node runs short, the container that is farthest
+   * beyond it ends.
+   * @default 64 MiB
+   */
   readonly memory?: Size;
   /**
    * A container may exceed `memory` up to this limit while its node has memory to spare. A process
    * that takes more is killed.
-   * @default `memory`
+   * @default 1 GiB, or `memory` if that is more
    */
   readonly memoryLimit?: Size;
   /** Whole GPUs of each container. @default 0 */

@@ -111,7 +111,8 @@ const rows = {
     "disk-full": {
       meaning:
         "The disk of the agent or of Docker is 90% full, in bytes or inodes. It is an error from 98%.",
-      remedy: "Find the disk with `df -h` and `df -i`. Delete files there, or enlarge it.",
+      remedy:
+        "The message names the largest containers. Find the disk with `df -h` and `df -i`. Delete files there, or enlarge it.",
       page: "operations/nodes",
     },
     "certificate-ends": {

@@ -164,7 +164,7 @@ export const templateFields = {
     default: 0.1,
     min: 0.01,
     max: 1024,
-    says: "Processors for one instance; fractions are allowed.",
+    says: "Processors that are reserved for one instance; fractions are allowed. It may also use what others leave idle.",
   }),
   memMiB: whole({
     wire: 8,
@@ -173,7 +173,7 @@ export const templateFields = {
     default: 64,
     min: 4,
     max: taskLimits.memoryMiB,
-    says: "Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.",
+    says: "Memory that is reserved for one instance: its share. If its node runs short, the instance that is farthest beyond its share ends.",
   }),
   memLimitMiB: whole({
     optional: true,
@@ -183,7 +183,7 @@ export const templateFields = {
     attribute: "memory_limit_mib",
     min: 4,
     max: taskLimits.memoryMiB,
-    says: "An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.",
+    says: "An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: 1024, or the reserved memory if that is more.",
   }),
   gpus: whole({
     wire: 34,
