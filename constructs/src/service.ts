@@ -105,6 +105,12 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly domains?: readonly string[];
+  /**
+   * Folders whose files may end with their container, such as a cache. A new version is refused if
+   * its image has a `VOLUME` that is neither mounted nor within one of these.
+   * @default none
+   */
+  readonly scratch?: readonly string[];
   /** Each tag is another DNS name of the service, `TAG.NAME.service.consul`. @default none */
   readonly tags?: readonly string[];
   /**
@@ -247,7 +253,7 @@ export class Service extends Workload implements Linkable {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
-      ...given(config, "sharedPorts", "publicSharedPorts", "formerImages"),
+      ...given(config, "sharedPorts", "publicSharedPorts", "formerImages", "scratch"),
       ...this.ofDomains(config),
       ...this.ofSystems(config),
       ...this.optional(),

@@ -279,6 +279,15 @@ export const serviceFields = {
     unless: false,
     says: "Never two instances at once, as a database with one directory needs it. An update ends the old instance before it starts the new one, and an instance on a lost node is replaced only when the node is back or declared gone. Allows one instance at most.",
   }),
+  scratch: list({
+    inPlace: true,
+    optional: true,
+    since: "0.6.0",
+    withoutIt: "that agent refuses no image for its `VOLUME`",
+    of: text({ pattern: containerPatterns.path }),
+    max: taskLimits.volumes,
+    says: "Folders whose files may end with their container. A new version is refused if its image has a `VOLUME` that is neither mounted nor within one of these.",
+  }),
   beforeUpdate: text({
     inPlace: true,
     optional: true,

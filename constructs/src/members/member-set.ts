@@ -32,7 +32,7 @@ export interface MemberDefinition
     Renaming,
     Omit<
       ServiceProps,
-      "instances" | "volumes" | "network" | "everywhere" | "exclusive" | "system"
+      "instances" | "volumes" | "network" | "everywhere" | "exclusive" | "system" | "scratch"
     > {
   /** The system's name in lower case. Generated passwords depend on it, so it must never change. */
   readonly kind: string;

@@ -274,6 +274,15 @@ export const templateFields = {
   }),
   /** The number of an instance of a service with volumes, from 0. */
   member: whole({ internal: true, optional: true, wire: 39, since: "0.2.0", min: 0, max: 10_000 }),
+  /** The task is among the first of its version, so its node refuses an image with a `VOLUME` that nothing covers. */
+  folderCheck: object({
+    internal: true,
+    optional: true,
+    wire: 55,
+    since: "0.6.0",
+    withoutIt: "that agent refuses no image for its `VOLUME`",
+    fields: { scratch: list({ wire: 1, default: [], of: text({}), max: taskLimits.volumes }) },
+  }),
   dnsNames: list({
     optional: true,
     wire: 40,

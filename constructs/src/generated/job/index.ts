@@ -33,7 +33,7 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly container?: JobContainer;
   /**
-  * Processors for one instance; fractions are allowed.
+  * Processors that are reserved for one instance; fractions are allowed. It may also use what others leave idle.
   */
   readonly cpus?: number;
   /**
@@ -81,11 +81,11 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly mayRepeat?: boolean | cdktf.IResolvable;
   /**
-  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.
+  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: 1024, or the reserved memory if that is more.
   */
   readonly memoryLimitMib?: number;
   /**
-  * Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.
+  * Memory that is reserved for one instance: its share. If its node runs short, the instance that is farthest beyond its share ends.
   */
   readonly memoryMib?: number;
   /**

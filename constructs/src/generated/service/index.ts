@@ -45,7 +45,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly container?: ServiceContainer;
   /**
-  * Processors for one instance; fractions are allowed.
+  * Processors that are reserved for one instance; fractions are allowed. It may also use what others leave idle.
   */
   readonly cpus?: number;
   /**
@@ -121,11 +121,11 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly mayStop?: ServiceMayStop;
   /**
-  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.
+  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: 1024, or the reserved memory if that is more.
   */
   readonly memoryLimitMib?: number;
   /**
-  * Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.
+  * Memory that is reserved for one instance: its share. If its node runs short, the instance that is farthest beyond its share ends.
   */
   readonly memoryMib?: number;
   /**
@@ -188,6 +188,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * The stage, app or preview that it belongs to. The command line and the console filter by it.
   */
   readonly scope?: string;
+  /**
+  * Folders whose files may end with their container. A new version is refused if its image has a `VOLUME` that is neither mounted nor within one of these.
+  */
+  readonly scratch?: string[];
   /**
   * Who owns the files of `secrets`, and who in the container may read them. Other containers never can.
   */
@@ -7023,6 +7027,7 @@ export class Service extends cdktf.TerraformResource {
     this._rollback = config.rollback;
     this._scale.internalValue = config.scale;
     this._scope = config.scope;
+    this._scratch = config.scratch;
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
@@ -7766,6 +7771,22 @@ export class Service extends cdktf.TerraformResource {
     return this._scope;
   }
 
+  // scratch - computed: false, optional: true, required: false
+  private _scratch?: string[];
+  public get scratch() {
+    return this.getListAttribute('scratch');
+  }
+  public set scratch(value: string[]) {
+    this._scratch = value;
+  }
+  public resetScratch() {
+    this._scratch = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scratchInput() {
+    return this._scratch;
+  }
+
   // secret_access - computed: false, optional: true, required: false
   private _secretAccess = new ServiceSecretAccessOutputReference(this, "secret_access");
   public get secretAccess() {
@@ -7998,6 +8019,7 @@ export class Service extends cdktf.TerraformResource {
       rollback: cdktf.booleanToTerraform(this._rollback),
       scale: serviceScaleToTerraform(this._scale.internalValue),
       scope: cdktf.stringToTerraform(this._scope),
+      scratch: cdktf.listMapper(cdktf.stringToTerraform, false)(this._scratch),
       secret_access: serviceSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
@@ -8283,6 +8305,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      scratch: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._scratch),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       secret_access: {
         value: serviceSecretAccessToHclTerraform(this._secretAccess.internalValue),
