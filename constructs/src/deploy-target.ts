@@ -5,7 +5,6 @@ import type { Node } from "./node";
 import { BuiltImage, type Image } from "./image";
 import { Job } from "./job";
 import type { JobProps } from "./job";
-import { warnOfDefaultMemory } from "./default-memory";
 import { LoadBalancer, withListeners } from "./load-balancer";
 import type { DomainBalancerProps, LoadBalancerProps } from "./load-balancer";
 import type { Ground } from "./members/ground";
@@ -123,7 +122,6 @@ export abstract class DeployTarget extends SystemTarget {
       ...this.placeOf(name, scope),
     });
     this.allServices.push(service);
-    warnOfDefaultMemory(service, props, this);
     for (const node of this.allNodes) service.dependOn(node);
     return service;
   }
@@ -141,7 +139,6 @@ export abstract class DeployTarget extends SystemTarget {
       ...this.placeOf(name, scope),
     });
     this.allJobs.push(job);
-    warnOfDefaultMemory(job, props, this);
     for (const node of this.allNodes) job.dependOn(node);
     return job;
   }
