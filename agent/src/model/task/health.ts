@@ -126,6 +126,9 @@ export const checkFields = {
   }),
 } as const;
 
+/** A health check as the API takes it. */
+export const healthInputFields = checkFields;
+
 export type HealthCheck = StoredOf<typeof checkFields>;
 
 /**
