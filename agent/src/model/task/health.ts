@@ -1,5 +1,5 @@
 import type { StoredOf } from "../definition/field";
-import { choice, command, map, text, whole } from "../definition/field";
+import { choice, command, flag, map, text, whole } from "../definition/field";
 import { headerLimits, taskLimits } from "./limits";
 
 /** RFC 9110, 5.1 and 5.5: a token, and no control characters. */
@@ -12,6 +12,18 @@ export const headerPatterns = {
 } as const;
 
 export const longestGraceMs = 3_600_000;
+
+/** Rails or a JVM can take minutes to start on a busy node. */
+export const usualStartMs = 300_000;
+
+/** Longer than a database's failover or the lock of a migration, which a new instance would not mend. */
+export const usualReplaceAfterMs = 120_000;
+
+/** Beside `replaceAfterMs`, only agents of 0.5.0 go by `maxFailures`. They get the highest value. */
+export const mostFailures = 100;
+
+/** Readiness is checked more often during its grace period. Its `maxFailures` has no effect. */
+export const readinessPace = { graceMs: 10_000, maxFailures: 1 } as const;
 
 const checkKinds = ["http", "tcp", "grpc", "command"] as const;
 
@@ -95,8 +107,16 @@ export const askedFields = {
   }),
 } as const;
 
-/** A check by which the worker finds out whether a task's process works. */
-export const checkFields = {
+const maxFailures = {
+  inPlace: true,
+  wire: 7,
+  min: 1,
+  max: mostFailures,
+  says: "Failures in a row after which the instance is replaced at once, even together with all others. Default: `replace_after_ms` decides.",
+} as const;
+
+/** A health check as the API takes it. */
+export const healthInputFields = {
   ...askedFields,
   graceMs: whole({
     inPlace: true,
@@ -104,15 +124,36 @@ export const checkFields = {
     default: 10_000,
     min: 0,
     max: longestGraceMs,
-    says: "Failures within this time after the start do not count.",
+    says: "How long a start may take. Until its first success, an instance is not replaced within this time.",
   }),
-  maxFailures: whole({
+  replaceAfterMs: whole({
     inPlace: true,
-    wire: 7,
-    default: 3,
-    min: 1,
-    max: 100,
-    says: "Failures in a row after which the instance is replaced.",
+    optional: true,
+    wire: 14,
+    since: "0.6.0",
+    withoutIt: `it is replaced after ${mostFailures} failures in a row`,
+    min: 0,
+    max: 86_400_000,
+    says: `An instance that has failed for this long is replaced, but only when the successor of the one before it has started. Default: ${usualReplaceAfterMs}.`,
+  }),
+  maxFailures: whole({ ...maxFailures, default: 3 }),
+} as const;
+
+/** A check by which the worker finds out whether a task's process works. */
+export const checkFields = {
+  ...healthInputFields,
+  maxFailures: whole({ ...maxFailures, default: 3 }),
+  /**
+   * Kind `tcp` only: the worker looks at the container's sockets, and does not connect. Nobody has
+   * asked for this check, and servers log empty connections or, as MariaDB does, ban their source.
+   */
+  passive: flag({
+    internal: true,
+    optional: true,
+    unless: false,
+    wire: 15,
+    since: "0.6.0",
+    withoutIt: "the agent connects to the port",
   }),
   /** Time from the start to the first check. */
   delayMs: whole({
@@ -125,9 +166,6 @@ export const checkFields = {
     max: 3_600_000,
   }),
 } as const;
-
-/** A health check as the API takes it. */
-export const healthInputFields = checkFields;
 
 export type HealthCheck = StoredOf<typeof checkFields>;
 
