@@ -7,6 +7,15 @@ import { balancerAttributesVariable } from "./node/firewall";
  */
 export const reportsVariable = "HAPROXY_REPORTS_SOCKET";
 
+/** In a load balancer's container. Only the master's answers after HAProxy has stopped listening. */
+export const balancerSockets = {
+  admin: "/dev/shm/covey-routes.sock",
+  master: "/run/covey-haproxy/master.sock",
+} as const;
+
+/** HAProxy's list of requests shows no variables, so an event stream is marked by its priority. */
+export const streamNiceness = 1;
+
 /**
  * The upper bounds of the histogram of response times. One more bucket has the slower responses.
  * Stored rows and running load balancers know a bucket by its position, so the list cannot change.
@@ -52,16 +61,38 @@ export const recent = { slotMs: 15_000, slots: 20, failures: 3 } as const;
 export const usualErrorAlert = { percent: 2, minErrors: 10 };
 export type ErrorAlert = Readonly<typeof usualErrorAlert>;
 
-/** undefined: the service with this environment is no load balancer with `errorAlert`. */
+/** undefined: the service with this environment is no load balancer that raises the problem. */
 export function errorAlertOf(env: Readonly<Record<string, string>>): ErrorAlert | undefined {
   if (!(reportsVariable in env)) return undefined;
+  const { error_alert: given } = attributesIn(env);
+  if (!given) return usualErrorAlert;
+  const { enabled, percent, min_errors: minErrors } = given;
+  return enabled === false ? undefined : { percent, minErrors };
+}
+
+/**
+ * How long an instance that stops may take to finish the requests of this load balancer. undefined:
+ * the service or task with this environment is no load balancer.
+ */
+export function requestTimeoutMsOf(env: Readonly<Record<string, string>>): number | undefined {
+  return attributesIn(env).server_timeout_ms;
+}
+
+interface Attributes {
+  readonly server_timeout_ms?: number;
+  readonly error_alert?: {
+    readonly enabled?: boolean | null;
+    readonly percent: number;
+    readonly min_errors: number;
+  };
+}
+
+function attributesIn(env: Readonly<Record<string, string>>): Attributes {
+  const text = env[balancerAttributesVariable];
   try {
-    const { error_alert: given } = JSON.parse(env[balancerAttributesVariable] ?? "") as {
-      readonly error_alert?: { readonly percent: number; readonly min_errors: number };
-    };
-    return given && { percent: given.percent, minErrors: given.min_errors };
+    return text === undefined ? {} : { ...(JSON.parse(text) as Attributes) };
   } catch {
-    return undefined;
+    return {};
   }
 }
 
