@@ -12,6 +12,8 @@ export interface FoundContainer {
   /** It ran when its machine lost power or crashed. */
   readonly rebooted?: true;
   readonly startedAtMs: number | undefined;
+  /** Its first process, on the engine's machine. undefined: it has none in that machine's kernel. */
+  readonly pid?: number;
   /** Docker's message if the container could not be started. Otherwise ''. */
   readonly error: string;
 }
@@ -148,6 +150,19 @@ export interface ImageWant {
   readonly always: boolean;
   /** undefined: ask the registry without credentials. */
   readonly auth?: { readonly username: string; readonly password: string } | undefined;
+}
+
+export function imageWantOf({
+  image,
+  imageBuild: build,
+  provision,
+}: Pick<TaskSpec, "image" | "imageBuild" | "provision">): ImageWant {
+  const { pull, registryAuth } = provision ?? {};
+  const auth = registryAuth && {
+    username: registryAuth.username,
+    password: registryAuth.password.value,
+  };
+  return { image, build, always: pull === "always", auth };
 }
 
 /**

@@ -28,6 +28,8 @@ export const taskLabels = {
   digest: "covey.digest",
   /** Docker's id of the container's image. Set by the agent. */
   imageId: "covey.image-id",
+  /** All Docker volumes that the container writes are on the network. Set by the agent. */
+  networkVolumes: "covey.network-volumes",
   /** Tags in the catalog, separated by commas. */
   tags: "covey.tags",
   /**
@@ -48,9 +50,13 @@ export function workloadOf(labels: Readonly<Record<string, string>>): string {
   return labels[taskLabels.service] ?? labels[taskLabels.job] ?? "";
 }
 
-/** The labels by which an agent reports a container's image. New terms do not replace them. */
+/** The labels by which an agent reports a container's image and volumes. New terms do not replace them. */
 export function imageLabelsOf(labels: Readonly<Record<string, string>>): Record<string, string> {
-  const names: readonly string[] = [taskLabels.digest, taskLabels.imageId];
+  const names: readonly string[] = [
+    taskLabels.digest,
+    taskLabels.imageId,
+    taskLabels.networkVolumes,
+  ];
   return Object.fromEntries(Object.entries(labels).filter(([name]) => names.includes(name)));
 }
 
