@@ -26,6 +26,7 @@ async function main(): Promise<void> {
         shop.program(greeting)(cluster, covey);
         since030(shop)(cluster, covey);
         since040(shop)(cluster, covey);
+        since050(shop)(cluster, covey);
       });
       if (code !== 0) throw new Error(text);
     }
@@ -94,6 +95,20 @@ function since040({ place }: ReleasedShop): Program {
   };
 }
 
+/** A scope, and a service with domains. */
+function since050({ place }: ReleasedShop): Program {
+  return (cluster, { Size }) => {
+    const stage = cluster.scope("stage");
+    const volume = stage.addVolume("notes", { size: Size.mebibytes(16) });
+    stage.addService("notes", {
+      image: place.image(demoImage),
+      port: 80,
+      volumes: [volume.at("/data")],
+      domains: ["notes.example.test"],
+    });
+  };
+}
+
 async function useJobs(client: ApiClient): Promise<void> {
   for (const job of ["report", "broken", "long"]) await client.startRun(job, { key: "first" });
   await runsIn(client, "mail", "succeeded");
@@ -102,13 +117,14 @@ async function useJobs(client: ApiClient): Promise<void> {
   await client.pauseJob("report");
 }
 
-/** Leaves two backups with one file each, a snapshot of each form, and an old copy. */
+/** Leaves two backups with one file each, a drill, a snapshot of each form, and an old copy. */
 async function useVolumes(shop: ReleasedShop, client: ApiClient): Promise<void> {
   for (const [index, text] of ["first", "second"].entries()) {
     await shop.inVolume("image", `echo ${text} > note`);
     await client.startRun("backup-image", { key: text });
     await runsIn(client, "backup-image", "succeeded", index + 1);
   }
+  await shop.place.covey("volumes", "drill", "image");
   for (const form of Object.keys(hostOfForm)) await shop.place.covey("volumes", "snapshot", form);
   const id = (await client.volume("btrfs")).members[0]?.snapshots[0]?.id ?? "";
   await shop.place.covey("volumes", "restore", "btrfs", "--snapshot", id);

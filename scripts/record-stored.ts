@@ -1,29 +1,21 @@
 /**
  * Records what real agents of the last released version store when every option is used: `tsx
  * scripts/record-stored.ts`. It needs the same programs as the end-to-end tests, and an
- * `every-option.ts` with exactly that version's options.
+ * `every-option.ts` with exactly that version's options. It takes the list of known parts from the
+ * sources, so run it before anything is added after a release.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { consulBinary } from "../agent/test/consul/consul-binary";
 import { MesosClient } from "../agent/test/benches/mesos-client";
+import { knownParts } from "../agent/test/samples/known-parts";
 import { valuesIn } from "./consul-export";
 import { LocalAgents } from "./lab/local-agents";
 import { lastRelease, releasedVersion } from "./released";
 import { waitFor } from "./wait";
 import { operatorCall } from "../test/e2e/operator-call";
-import {
-  jobsSince020,
-  jobsSince030,
-  jobsSince040,
-  principals,
-  roles,
-  services,
-  servicesSince020,
-  servicesSince030,
-  servicesSince040,
-} from "../agent/test/stored/every-option";
+import { everyOptionOf, principals, roles } from "../agent/test/stored/every-option";
 
 const agentId = (value: string) => ({ agent_id: { value } });
 const patience = { deadlineMs: 60_000, everyMs: 200 };
@@ -37,15 +29,9 @@ async function main(): Promise<void> {
     const versions = await cluster.withClient(async (client) => {
       for (const role of roles) await client.putRole(role);
       for (const principal of principals) await client.putPrincipal(principal);
-      for (const job of [...jobsSince020, ...jobsSince030, ...jobsSince040])
-        await client.putJob(job);
-      for (const service of [
-        ...services,
-        ...servicesSince020,
-        ...servicesSince030,
-        ...servicesSince040,
-      ])
-        await client.putService(service);
+      const { jobs, services } = everyOptionOf(version);
+      for (const job of jobs) await client.putJob(job);
+      for (const service of services) await client.putService(service);
       await client.rotateKeys();
       await client.setVoters(["n1"]);
       const all = await client.services();
@@ -152,6 +138,8 @@ function writeDown(
 ): void {
   const file = join(__dirname, `../agent/test/stored/${version}.json`);
   writeFileSync(file, `${JSON.stringify({ versions, values, copy }, undefined, 2)}\n`);
+  const parts = JSON.stringify(knownParts(values), undefined, 2);
+  writeFileSync(file.replace(/\.json$/, "-parts.json"), `${parts}\n`);
   process.stdout.write(`${file}\n`);
 }
 

@@ -20,10 +20,11 @@ const commits = {
   "0.2.0": "b845ba5",
   "0.3.0": "c290d52c",
   "0.4.0": "758c0b95",
+  "0.5.0": "2f0dbe9b",
 } as const;
 export type ReleasedVersion = keyof typeof commits;
 export const releasedVersions = Object.keys(commits) as readonly ReleasedVersion[];
-export const lastRelease: ReleasedVersion = "0.4.0";
+export const lastRelease: ReleasedVersion = "0.5.0";
 
 const releases = join(coveyDir, "releases");
 const platform = `linux_${process.arch === "x64" ? "amd64" : process.arch}`;

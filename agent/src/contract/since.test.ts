@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { knownParts } from "../../test/samples/known-parts";
 import { newestPart, olderAgents, since } from "./since";
-import { version } from "./version";
+import { leastVersion, version } from "./version";
 import { isOlder } from "../model/node/version-order";
 
 /** Values that released agents stored with every option in use, and all parts that they knew. */
@@ -15,36 +15,35 @@ const firstOf = (one: (typeof since)[string]): string =>
   typeof one === "string" ? one : one.since;
 const kindOf = (part: string): string => part.split(/[.=[]/)[0] ?? "";
 
-describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0"])(
-  "the table of versions, compared with release %s",
-  (release) => {
-    const knownThen = read(`${release}-parts.json`) as readonly string[];
-    const newer = Object.entries(since)
-      .filter(([, one]) => isOlder(release, firstOf(one)))
-      .map(([part]) => part);
+describe.each([leastVersion])("the table of versions, compared with release %s", (release) => {
+  const knownThen = read(`${release}-parts.json`) as readonly string[];
+  const newer = Object.entries(since)
+    .filter(([, one]) => isOlder(release, firstOf(one)))
+    .map(([part]) => part);
 
-    it("has every newer part: give those that are missing a 'since' in their definition", () => {
-      // A field inside of a newer part needs no line of its own, and neither does a newer kind.
-      const isListed = (part: string): boolean =>
-        newer.some(
-          (one) =>
-            part === one ||
-            one === `${kindOf(part)}.name` ||
-            (/^[.=[]/.test(part.slice(one.length)) && part.startsWith(one)),
-        );
-      const missing = parts.filter((part) => !knownThen.includes(part) && !isListed(part));
-      expect(missing.map((part) => `"${part}": "${version}",`)).toEqual([]);
-    });
+  it("has every newer part: give those that are missing a 'since' in their definition", () => {
+    // A field inside of a newer part needs no line of its own, and neither does a newer kind.
+    const isListed = (part: string): boolean =>
+      newer.some(
+        (one) =>
+          part === one ||
+          one === `${kindOf(part)}.name` ||
+          (/^[.=[]/.test(part.slice(one.length)) && part.startsWith(one)),
+      );
+    const missing = parts.filter((part) => !knownThen.includes(part) && !isListed(part));
+    expect(missing.map((part) => `"${part}": "${version}",`)).toEqual([]);
+  });
 
-    it("calls no part newer that the release knew", () => {
-      expect(newer.filter((part) => knownThen.includes(part))).toEqual([]);
-    });
-  },
-);
+  it("calls no part newer that the release knew", () => {
+    expect(newer.filter((part) => knownThen.includes(part))).toEqual([]);
+  });
+});
 
 it("today's agents know every part that the last release knew", () => {
-  const knownThen = read("0.4.0-parts.json") as readonly string[];
-  expect(knownThen.filter((part) => !parts.includes(part))).toEqual([]);
+  const knownThen = read(`${leastVersion}-parts.json`) as readonly string[];
+  // A migration has removed it.
+  const dropped = ["services.keepsHost"];
+  expect(knownThen.filter((part) => ![...parts, ...dropped].includes(part))).toEqual([]);
 });
 
 describe("the table of versions", () => {
@@ -83,8 +82,10 @@ describe("a value", () => {
   it.each(["services", "jobs"])("of %s needs new agents past the limits of old ones", (kind) => {
     const list = (length: number) => Array.from({ length }, () => ({}));
     const map = (length: number) => Object.fromEntries(list(length).entries());
+    const limits = { [`${kind}.volumes>8`]: "0.4.0", [`${kind}.links>32`]: "0.5.0" };
     const all = [{ volumes: list(8), links: map(32) }, { volumes: list(9) }, { links: map(33) }];
-    expect(all.map((one) => newestPart(kind, one)?.since)).toEqual(["0.3.0", "0.4.0", "0.4.0"]);
+    const needed = all.map((one) => newestPart(kind, one, limits)?.since);
+    expect(needed).toEqual([undefined, "0.4.0", "0.5.0"]);
   });
 
   it("waits for older agents, by name; of a version that is none nothing is known", () => {

@@ -25,7 +25,7 @@ interface Recorded {
   };
 }
 
-const releases = ["0.2.0", "0.3.0", "0.4.0"];
+const releases = ["0.2.0", "0.3.0", "0.4.0", "0.5.0"];
 
 describe.each(releases)("a master on what %s has stored, before its nodes are back", (release) => {
   const file = join(__dirname, `../stored/${release}-in-use.json`);

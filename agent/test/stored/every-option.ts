@@ -1,4 +1,6 @@
 import type { JobInput, PrincipalInput, RoleInput, ServiceInput } from "../../src/contract/index";
+import { isOlder } from "../../src/model/node/version-order";
+import type { ReleasedVersion } from "../../../scripts/released";
 
 const check = {
   path: "/ready?full=1",
@@ -11,7 +13,7 @@ const watched = { graceMs: 5000, maxFailures: 7 };
 const asked = { cpus: 0.1, memMiB: 16, instances: 0 };
 
 /** Services with every option that version 0.1.0 had, none of which runs anything. */
-export const services: readonly ServiceInput[] = [
+const servicesSince010: readonly ServiceInput[] = [
   { name: "plain", image: "busybox:1", ...asked },
   {
     name: "whole",
@@ -111,7 +113,7 @@ const container = {
 const headers = { host: "shop.example.org" };
 
 /** Jobs with every option that version 0.2.0 had, none of which becomes due in this century. */
-export const jobsSince020: readonly JobInput[] = [
+const jobsSince020: readonly JobInput[] = [
   { name: "migrate", image: "team/tool:2" },
   {
     ...container,
@@ -137,7 +139,7 @@ export const jobsSince020: readonly JobInput[] = [
 ];
 
 /** Services with the options that version 0.2.0 added, but for volumes and certificates. */
-export const servicesSince020: readonly ServiceInput[] = [
+const servicesSince020: readonly ServiceInput[] = [
   {
     ...container,
     name: "careful",
@@ -180,12 +182,12 @@ const containerSince030 = {
 const nowhere = [{ attribute: "rack", operator: "LIKE", value: "none" } as const];
 
 /** Jobs with the options that version 0.3.0 added. */
-export const jobsSince030: readonly JobInput[] = [
+const jobsSince030: readonly JobInput[] = [
   { ...containerSince030, name: "spare", yields: true, mayRepeat: true, startWithinMs: 60_000 },
 ];
 
 /** Services with the options that version 0.3.0 added, but for those that need a volume. */
-export const servicesSince030: readonly ServiceInput[] = [
+const servicesSince030: readonly ServiceInput[] = [
   {
     ...containerSince030,
     name: "elastic",
@@ -223,12 +225,55 @@ const containerSince040 = {
 } satisfies Partial<JobInput>;
 
 /** Jobs with the options that version 0.4.0 added. */
-export const jobsSince040: readonly JobInput[] = [{ ...containerSince040, name: "named" }];
+const jobsSince040: readonly JobInput[] = [{ ...containerSince040, name: "named" }];
 
 /** Services with the options that version 0.4.0 added, but for those that need a volume. */
-export const servicesSince040: readonly ServiceInput[] = [
+const servicesSince040: readonly ServiceInput[] = [
   { ...containerSince040, name: "aliased", constraints: nowhere },
 ];
+
+const containerSince050 = {
+  image: "team/tool:5",
+  scope: "stage",
+  network: "cluster",
+  isolated: false,
+} satisfies Partial<JobInput>;
+
+/** Jobs with the options that version 0.5.0 added. */
+const jobsSince050: readonly JobInput[] = [{ ...containerSince050, name: "stage-seed" }];
+
+/** Services with the options that version 0.5.0 added, but for those of load balancers. */
+const servicesSince050: readonly ServiceInput[] = [
+  {
+    ...containerSince050,
+    name: "stage-site",
+    constraints: nowhere,
+    ports: [{ name: "http", containerPort: 80 }],
+    domains: ["stage.example.org"],
+  },
+];
+
+const added = {
+  "0.1.0": { services: servicesSince010, jobs: [] },
+  "0.2.0": { services: servicesSince020, jobs: jobsSince020 },
+  "0.3.0": { services: servicesSince030, jobs: jobsSince030 },
+  "0.4.0": { services: servicesSince040, jobs: jobsSince040 },
+  "0.5.0": { services: servicesSince050, jobs: jobsSince050 },
+} satisfies Record<ReleasedVersion, unknown>;
+
+export const releases = Object.keys(added) as readonly ReleasedVersion[];
+
+/** Services and jobs with every option that the release had. */
+export function everyOptionOf(release: ReleasedVersion): {
+  readonly services: readonly ServiceInput[];
+  readonly jobs: readonly JobInput[];
+} {
+  const known = Object.entries(added).filter(([version]) => !isOlder(release, version));
+  return {
+    services: known.flatMap(([, { services }]) => services),
+    jobs: known.flatMap(([, { jobs }]) => jobs),
+  };
+}
 
 export const roles: readonly RoleInput[] = [
   {

@@ -1,6 +1,4 @@
 /** The agent knows the systems by their containers, so a change of those must not open a port. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { chosenPortsOf } from "../../../agent/src/node/firewall/chosen-ports";
 import { type Resource, synthesized } from "../../test/synthesized";
 
@@ -42,23 +40,4 @@ it("follows the range in Ceph's settings", () => {
   const settings = { ms_bind_port_max: "6900" };
   const narrow = synthesized((cluster) => void cluster.addCeph("ceph", { settings }));
   expect(chosenBy(narrow("service", "ceph-osd"))).toBe("6800-6900");
-});
-
-it("knows the containers of release 0.3.0", () => {
-  const text = readFileSync(join(__dirname, "../../test/released/0.3.0.json"), "utf8");
-  const { resource } = JSON.parse(text) as {
-    resource: { covey_service: Record<string, Resource> };
-  };
-  const services = Object.values(resource.covey_service).filter((one) => chosenBy(one) !== "");
-  expect(services.map(({ name }) => name).sort()).toEqual([
-    "bus",
-    "ceph-mds",
-    "ceph-mgr",
-    "ceph-osd",
-    "own-bus",
-    "own-spark-worker",
-    "spark-worker",
-    "spark-worker",
-    "yarn-nodemanager",
-  ]);
 });

@@ -1,6 +1,5 @@
 /** The systems on the day when all their default images change. */
 import { TerraformStack, Testing } from "cdktf";
-import { declareSince030 } from "../../test/released/program-0.3.0";
 import { synthesized } from "../../test/synthesized";
 import * as covey from "../index";
 import type * as Defaults from "./default-images";
@@ -19,8 +18,25 @@ interface Workload {
   readonly former_images?: readonly string[];
 }
 
+function declareSystems(cluster: covey.Cluster): void {
+  cluster.addNode("a", covey.Host.local());
+  cluster.addPostgres("db");
+  cluster.addRabbitMQ("bus");
+  cluster.addCeph("ceph").addBucket("backups");
+  const key = `AQ${"A".repeat(36)}==`;
+  cluster.addExternalCeph("outer", { monitors: ["10.9.0.1"], user: "covey", key });
+  const zookeeper = cluster.addZooKeeper("zk");
+  const storage = cluster.addHdfs("data", { zookeeper });
+  const yarn = cluster.addYarn("yarn", { zookeeper, storage });
+  cluster.addJob("count", yarn.submit({ jar: "/count.jar" }));
+  const spark = cluster.addSpark("spark", { zookeeper, storage });
+  cluster.addJob("report", spark.submit({ application: "local:///report.py" }));
+  const storm = cluster.addStorm("storm", { zookeeper });
+  storm.addTopology("words", { jar: "/words.jar", mainClass: "org.example.Words" });
+}
+
 const stack = new TerraformStack(Testing.app(), "stack");
-declareSince030(stack, covey);
+declareSystems(new covey.Cluster(stack, "shop", { voters: 1, trustedNetwork: true }));
 const { resource } = JSON.parse(Testing.synth(stack)) as {
   resource: Record<"covey_service" | "covey_job", Record<string, Workload>>;
 };

@@ -1,14 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import {
-  jobsSince020,
-  jobsSince030,
-  jobsSince040,
-  services as firstServices,
-  servicesSince020,
-  servicesSince030,
-  servicesSince040,
-} from "../../../test/stored/every-option";
+import { everyOptionOf, releases } from "../../../test/stored/every-option";
 import {
   jobSchema,
   secretPurpose,
@@ -51,20 +43,9 @@ function digestsIn({ provision }: Pick<JobSpec, "provision">): (what: string) =>
   return (what) => digests.get(what) ?? "";
 }
 
-describe.each([
-  { release: "0.1.0", services: firstServices, more: [] },
-  { release: "0.2.0", services: [...firstServices, ...servicesSince020], more: ["items"] },
-  {
-    release: "0.3.0",
-    services: [...firstServices, ...servicesSince020, ...servicesSince030],
-    more: ["items"],
-  },
-  {
-    release: "0.4.0",
-    services: [...firstServices, ...servicesSince020, ...servicesSince030, ...servicesSince040],
-    more: ["items"],
-  },
-])("what agents of $release have stored, with every option used", ({ release, services, more }) => {
+describe.each(releases)("what agents of %s have stored, with every option used", (release) => {
+  const { services, jobs } = everyOptionOf(release);
+  const more = jobs.length > 0 ? ["items"] : [];
   const { versions, values, copy } = recordOf(release);
   const state = opened(values);
 
@@ -99,14 +80,9 @@ describe.each([
   });
 });
 
-it.each([
-  ...jobsSince020.map((input) => ({ release: "0.2.0", input })),
-  ...[...jobsSince020, ...jobsSince030].map((input) => ({ release: "0.3.0", input })),
-  ...[...jobsSince020, ...jobsSince030, ...jobsSince040].map((input) => ({
-    release: "0.4.0",
-    input,
-  })),
-])(
+it.each(
+  releases.flatMap((release) => everyOptionOf(release).jobs.map((input) => ({ release, input }))),
+)(
   "job $input.name of $release is read whole, and the next apply changes nothing",
   ({ release, input }) => {
     const value = recordOf(release).values[`items/jobs%2F${input.name}`];
