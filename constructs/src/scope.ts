@@ -2,7 +2,7 @@ import type { Construct } from "./engine";
 import { Image } from "./image";
 import type { Job, JobProps } from "./job";
 import { isLate } from "./late";
-import type { Ground } from "./members/ground";
+import { forSystems, type Ground } from "./members/ground";
 import { checkedName } from "./names";
 import { type Reference, withWholeNames } from "./scope-references";
 import type { Service, ServiceProps } from "./service";
@@ -101,7 +101,7 @@ export class Scope extends SystemTarget {
 
   /** Adds a system of your own: `addSystem(MyStore, "store", props)`. It gets its whole name. */
   addSystem<System, Props>(system: SystemClass<System, Props>, name: string, props: Props): System {
-    return new system(this.#ground, this.#newName(name), props);
+    return new system(forSystems(this.#ground), this.#newName(name), props);
   }
 
   /** A password that is the same in every deploy of this scope, and another in each other scope. */

@@ -18,6 +18,24 @@ export interface Ground {
   requireFirewall(title: string): void;
 }
 
+/**
+ * The ground as a system gets it. A system mounts its data where it wants it, so the other folders that
+ * its images declare are scratch, also in an image that the user has chosen.
+ */
+export function forSystems(ground: Ground): Ground {
+  return {
+    ...(ground.scopeName !== undefined && { scopeName: ground.scopeName }),
+    get nodes() {
+      return ground.nodes;
+    },
+    addService: (name, props) => ground.addService(name, { scratch: ["/"], ...props }),
+    addJob: (name, props) => ground.addJob(name, props),
+    addVolume: (name, props) => ground.addVolume(name, props),
+    secretFor: (purpose) => ground.secretFor(purpose),
+    requireFirewall: (title) => ground.requireFirewall(title),
+  };
+}
+
 /** The part of `Ground` with which release 0.2.0 began. It is enough for a `MemberSet`. */
 export type BasicGround = Omit<Ground, "nodes" | "requireFirewall">;
 
