@@ -37,8 +37,8 @@ export interface ContainerOptions {
   /** The most processes and threads. @default 4096 */
   readonly pidsLimit?: number;
   /**
-   * False: an instance may use more than its share while other processors are idle.
-   * @default true
+   * True: an instance gets no more than its `cpus`, even while other processors are idle.
+   * @default false
    */
   readonly cpuHardLimit?: boolean | Late;
   /**

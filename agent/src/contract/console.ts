@@ -260,3 +260,4 @@ export interface LogEvents {
 }
 
 export { backOffMs } from "../model/back-off";
+export { memoryLimitOf } from "../model/task/usual-limits";

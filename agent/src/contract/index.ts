@@ -73,6 +73,7 @@ export { leadsTo, serviceBehind } from "../model/leads-to";
 export { servicesOfStorage, storageLabels } from "../model/volume/storage";
 export { askedFields, checkFields } from "../model/task/health";
 export { templateFields } from "../model/task/task";
+export { limitsOf } from "../model/task/usual-limits";
 export { containerPatterns, stopSignals, ulimitNames } from "../model/task/container";
 export { roleSchema, toRoleTerms } from "./frameworks";
 export { roleProblem } from "../model/sharing/role";

@@ -1,5 +1,6 @@
 /** Memory above the reservation, secret variables and the names of links, on a real engine. */
 import { failFast, waitFor } from "../../../scripts/wait";
+import { oomScoreAdjOf } from "../../src/adapters/docker/kill-order";
 import { linkAddress } from "../../src/model/link-address";
 import type { TaskSpec } from "../../src/model/task/task";
 import { outcomeOf } from "../../src/node/reconcile/outcome";
@@ -43,7 +44,7 @@ describeWith("docker", rootProbe, "a container", () => {
     const memory = { memMiB: 32, memLimitMiB: 96 };
     expect(await outcomeAfterUsing(64, memory)).toMatchObject({
       state: "TASK_FINISHED",
-      config: { Memory: 96 << 20, MemoryReservation: 32 << 20, OomScoreAdj: 500 },
+      config: { Memory: 96 << 20, MemoryReservation: 32 << 20, OomScoreAdj: oomScoreAdjOf(memory) },
     });
     expect(await outcomeAfterUsing(128, memory)).toMatchObject({
       reason: "container-oom",

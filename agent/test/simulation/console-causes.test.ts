@@ -54,7 +54,7 @@ it("suggests the processors that are free", () => {
 it("names the last end of a failing service, and suggests twice its memory", () => {
   expect(briefOf("greedy")).toMatch(/^instances end again and again, \d+ so far\. The last, on n/);
   expect(editsForFailure(why("greedy").failures[0]?.reason, 64)).toEqual({
-    set: { memory: '"128MiB"' },
+    set: { memoryLimit: '"2GiB"' },
   });
 });
 
@@ -66,7 +66,7 @@ it.each([
   expect(jobProblems(jobs().job(job))[0]?.brief).toMatch(brief);
 });
 
-it("suggests twice the memory for a job whose last run the kernel killed", () => {
+it("suggests twice the memory limit for a job whose last run the kernel killed", () => {
   expect(editsForFailure(jobs().job("hungry").last?.reason, 64)).toEqual({
     set: { memory: '"128MiB"' },
   });

@@ -9,6 +9,7 @@ import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { isVolumeName } from "./volumes/named-volumes";
 import type { Mount } from "../../ports/containers";
+import { oomScoreAdjOf } from "./kill-order";
 import { labelOfDriver } from "./log-driver";
 import { endpointOf, hostsOf, resolverOf } from "./network/name-options";
 import type { NodePlace } from "./network/node-place";
@@ -160,17 +161,16 @@ function secretVariablesOf({ provision }: TaskSpec): Record<string, string> {
   return Object.fromEntries(variables.map(({ name, value }) => [name, value]));
 }
 
-/**
- * If a node runs out of memory, the kernel first takes it from containers above their reservation,
- * and then prefers to kill those that may exceed it.
- */
-function memoryOf({ memMiB, memLimitMiB = memMiB }: TaskSpec): HostConfig {
+/** If a node runs out of memory, the kernel first takes it from containers above their reservation. */
+function memoryOf(spec: TaskSpec): HostConfig {
+  const { memMiB, memLimitMiB = memMiB } = spec;
   const bytesOf = (amountMiB: number): number => Math.max(amountMiB, minMemoryMiB) * mebibyte;
   return {
     Memory: bytesOf(memLimitMiB),
     /** Equal to `Memory`: no swap. */
     MemorySwap: bytesOf(memLimitMiB),
-    ...(memLimitMiB > memMiB && { MemoryReservation: bytesOf(memMiB), OomScoreAdj: 500 }),
+    ...(memLimitMiB > memMiB && { MemoryReservation: bytesOf(memMiB) }),
+    OomScoreAdj: oomScoreAdjOf(spec),
   };
 }
 

@@ -77,6 +77,8 @@ describe("a job of Chronos", () => {
     expect(await ask("GET jobs")).toEqual([await job("SAMPLE_JOB1")]);
     expect(bench.jobs.job("sample-job1").spec).toMatchObject({
       command: ["echo 'FOO' >> /tmp/JOB1_OUT"],
+      memLimitMiB: 512,
+      container: { cpuHardLimit: true },
       constraints: [
         { attribute: "rack", operator: "CLUSTER", value: "rack-1" },
         { attribute: "node", operator: "UNLIKE", value: "n9" },

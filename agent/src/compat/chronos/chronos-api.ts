@@ -132,6 +132,12 @@ function put({ jobs, request, options, storing }: Asked): Promise<void> {
   return storing.run(() => storeJob(jobs, job, made));
 }
 
+/** Mesos holds a job of Chronos to its `mem` and its `cpus`. */
+function withHardLimits(spec: MadeJob["spec"]): MadeJob["spec"] {
+  const container = { cpuHardLimit: true, ...spec.container };
+  return { ...spec, memLimitMiB: spec.memMiB, container };
+}
+
 function read(
   { body, commandImage }: ChronosRequest,
   options: ChronosApiOptions,
@@ -142,7 +148,8 @@ function read(
       nowMs: options.clock.wallMs(),
       commandImage: commandImage ?? options.commandImage,
     };
-    return { job, made: toJob(job, place) };
+    const made = toJob(job, place);
+    return { job, made: { ...made, spec: withHardLimits(made.spec) } };
   } catch (error) {
     throw new ControlError("invalid", errorMessage(error), { cause: error });
   }

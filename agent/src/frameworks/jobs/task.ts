@@ -4,6 +4,7 @@ import { oneOffLabel } from "../../model/task/one-off";
 import { provisionOf } from "../../model/task/provision";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { templateOf } from "../../model/task/task";
+import { limitsOf } from "../../model/task/usual-limits";
 import { taskLabels } from "../../model/task/task-labels";
 import { formatTime } from "../../lib/calendar/time";
 import { placedLabels } from "../kit/known-task";
@@ -38,6 +39,7 @@ export function taskOf(started: Started, { node, attributes }: Candidate): TaskS
     id,
     framework: frameworkName,
     ...templateOf(spec),
+    ...limitsOf(spec),
     provision: provisionOf(spec.provision, id),
     command: args.length > 0 ? [...(command ?? []), ...args] : command,
     env: { ...spec.env, ...ownEnv(started, number), ...run.env },
@@ -60,6 +62,7 @@ export function oneOffTaskOf(id: string, spec: JobSpec, request: OneOffRequest):
     id,
     framework: frameworkName,
     ...templateOf(spec),
+    ...limitsOf(spec),
     provision: provisionOf(spec.provision, id),
     command: request.command,
     env: { ...spec.env, COVEY_JOB: spec.name, ...request.env },

@@ -73,7 +73,6 @@ export function resticJob(
     container: {
       entrypoint: shell,
       user: "0",
-      cpuHardLimit: false,
       ...(isFolder && { volumes: [{ source: repository, target: "/repository" }] }),
     },
   };

@@ -6,6 +6,7 @@ import { readZonedTime, type RunView } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
 import type { ServiceSpec } from "../../model/service";
+import { memoryLimitOf } from "../../model/task/usual-limits";
 import { checkCommandOf, checkCopyVariable } from "../../model/volume/check-command";
 import { type Member, runKeyOf, type Staged, type Volume } from "../../model/volume/record";
 import { runVariables } from "../../model/volume/run-variables";
@@ -114,7 +115,7 @@ function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
   const { name: volume } = seen.volume;
   const { user, program, words } = commandAndUser(seen, check);
   const { name, keep, overlap, missed, killGraceMs, gpus } = job;
-  const { image, provision, memMiB, memLimitMiB = memMiB, volumes = [] } = user;
+  const { image, provision, memMiB, volumes = [] } = user;
   return {
     ...{ name, keep, overlap, missed, killGraceMs, gpus, image, provision },
     ...{
@@ -125,9 +126,9 @@ function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
     },
     cpus: Math.min(user.cpus, reserved.cpus),
     memMiB: Math.min(memMiB, reserved.memMiB),
-    memLimitMiB,
+    memLimitMiB: memoryLimitOf(user),
     env: { ...user.env, [ownerVariable]: volume, [runVariables.check]: check },
-    container: { ...harmless(user), network: "none", cpuHardLimit: false, entrypoint: [program] },
+    container: { ...harmless(user), network: "none", entrypoint: [program] },
     volumes: volumes
       .filter((mount) => mount.volume === volume)
       .map(({ target, subpath }) => ({ volume, target, subpath })),

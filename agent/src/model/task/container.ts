@@ -176,7 +176,7 @@ export const containerFields = {
   cpuHardLimit: flag({
     optional: true,
     wire: 21,
-    says: "`false` lets it use more than its `cpus` while other containers leave processors idle; when all are busy, each gets its share. Default: true.",
+    says: "`true` holds it to its `cpus`, even while processors are idle. Otherwise it may use the idle ones; when all are busy, each container gets its share. Default: false.",
   }),
   marathonVariables: flag({
     optional: true,

@@ -74,6 +74,6 @@ function memoryLack({ memMiB, memLimitMiB = memMiB, labels }: TaskSpec): string 
   // The task of another framework belongs to no job and no service.
   const of = kind === undefined ? "" : ` of ${kind} '${labels[taskLabels[kind]] ?? ""}'`;
   return memLimitMiB === memMiB
-    ? `it used more than its ${memMiB} MiB of memory: raise 'memory'${of}`
+    ? `it used more than its ${memMiB} MiB of memory: raise 'memory'${of}, and 'memoryLimit' if it is set`
     : `it used more than its limit of ${memLimitMiB} MiB of memory, or its node had none to spare: raise 'memoryLimit'${of}, or its 'memory' of ${memMiB} MiB`;
 }

@@ -36,8 +36,8 @@ it("suggests no amount if an older master gives only a sentence", () => {
   expect(editsForRefusals([refusal])).toBeUndefined();
 });
 
-it("suggests twice the memory for a task that the kernel killed", () => {
-  expect(editsForFailure("container-oom", 512)).toEqual({ set: { memory: '"1GiB"' } });
+it("suggests twice the memory limit for a task that the kernel killed", () => {
+  expect(editsForFailure("container-oom", 512)).toEqual({ set: { memoryLimit: '"2GiB"' } });
   expect(editsForFailure("container-oom", 64, 512)).toEqual({
     set: { memoryLimit: '"1GiB"' },
   });

@@ -1,5 +1,5 @@
 /** Turns the rules by which nodes refuse a task into what the reader can do about them. */
-import type { WhyView } from "../../contract";
+import { memoryLimitOf, type WhyView } from "../../contract";
 import { groupBy } from "../../live/collections";
 import { type Edits, sizeCode } from "../../program/lines";
 import { compareNames } from "../../text/words";
@@ -71,8 +71,6 @@ export function editsForFailure(
   memLimitMiB?: number,
 ): Edits | undefined {
   if (reason === "container-oom")
-    return memLimitMiB === undefined
-      ? { set: { memory: sizeCode(memMiB * 2) } }
-      : { set: { memoryLimit: sizeCode(memLimitMiB * 2) } };
+    return { set: { memoryLimit: sizeCode(memoryLimitOf({ memMiB, memLimitMiB }) * 2) } };
   return reason === "image-not-found" ? { review: ["image"] } : undefined;
 }

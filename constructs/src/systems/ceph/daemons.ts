@@ -52,7 +52,6 @@ export function addCoordinators(cluster: Ground, layout: Layout): Service {
     container: {
       entrypoint: ["node", "/program/main.ts"],
       user: "node",
-      cpuHardLimit: false,
       tmpfs: scratch,
       ...given(props, "readOnlyRoot"),
     },

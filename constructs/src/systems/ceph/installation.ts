@@ -87,8 +87,6 @@ export class Installation {
       },
       container: {
         entrypoint: ["python3", `/program/${all[0] ?? ""}`],
-        // A recovery needs far more than a daemon's share, and every write waits for it.
-        cpuHardLimit: false,
         tmpfs: scratch,
         ...given(props, "readOnlyRoot"),
       },

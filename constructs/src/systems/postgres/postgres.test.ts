@@ -20,7 +20,6 @@ describe("addPostgres", () => {
       image: "ghcr.io/zalando/spilo-18:4.1-p2",
       timeouts: { create: "30m", update: "2h" },
       cpus: 0.25,
-      container: { cpu_hard_limit: false },
     });
     expect(declared(() => ({ cpus: 2 })).service["container"]).not.toHaveProperty("cpu_hard_limit");
   });

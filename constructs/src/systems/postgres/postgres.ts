@@ -43,7 +43,7 @@ export interface PostgresProps
   readonly minorVersion?: string;
   /** Turns off the warning that the members' minor version lacks security fixes. @default false */
   readonly allowOldVersion?: boolean;
-  /** The processors of each member. @default 0.25, and more while the node has idle ones */
+  /** The processors that are reserved for each member. It may also use idle ones. @default 0.25 */
   readonly cpus?: number;
   /** The memory of each member. @default 1 GiB */
   readonly memory?: Size;
@@ -178,7 +178,6 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
       user: "0",
       workdir: "/",
       shm: Size.mebibytes(256),
-      ...(props.cpus === undefined && { cpuHardLimit: false }),
     },
     problems: { version: versionCheck },
     ...roles,

@@ -252,8 +252,6 @@ function coordinatorOf(
       ...common.container,
       ...given(props, "readOnlyRoot"),
       tmpfs: scratch,
-      // It is idle but for its start, which would take ten times as long within its share.
-      cpuHardLimit: false,
     },
     files: { ...common.files, ...Object.fromEntries(files) },
     command: [...launcher, "sh", "/program/coordinator/start.sh"],

@@ -116,8 +116,6 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     sharedPorts: [spark.webPort, spark.port],
     env: { ...master.env, ...javaEnv(heapMib, recovery.javaOptions) },
     secrets: { ...master.secrets, ...recovery.secrets },
-    // Java's start needs far more than a master's share.
-    container: { cpuHardLimit: false },
     health: Health.command(run("health.sh"), { ...patient, intervalMs: 5000 }),
     dnsNames: { leader: Health.command(run("leads.sh"), { timeoutMs, intervalMs: 2000 }) },
     problems,
@@ -216,10 +214,7 @@ export function addHistory(cluster: BasicGround, spark: Installation, eventLogs:
     cpus: 0.25,
     memory,
     constraints: props.masterConstraints ?? props.constraints ?? [],
-    container: {
-      entrypoint: run("history.sh"),
-      cpuHardLimit: false,
-    },
+    container: { entrypoint: run("history.sh") },
     ports: [{ name: "web", port: 0 }],
     env: { ...history.env, ...javaEnv(heapMib), SPARK_EVENT_LOGS: eventLogs },
     health: Health.command(run("history-health.sh"), { ...patient, intervalMs: 10_000 }),

@@ -81,8 +81,6 @@ export class Installation {
       container: {
         entrypoint: run(main),
         user: "1000:1000",
-        // Java's start needs far more than the share of a nimbus or of a main class.
-        cpuHardLimit: false,
         ...(readOnlyRoot && { readOnlyRoot, tmpfs: { "/tmp": tmp } }),
       },
     };

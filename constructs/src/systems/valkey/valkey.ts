@@ -39,7 +39,7 @@ export interface ValkeyProps extends MemberProps, Pick<DataVolumeProps, (typeof 
   readonly peerPort?: number;
   /** Valkey 9 or later, in the layout of the official Debian image. @default "valkey/valkey:9.1.2" */
   readonly image?: string | Image;
-  /** The processors of each member. @default 0.1, and more while the node has idle ones */
+  /** The processors that are reserved for each member. It may also use idle ones. @default 0.1 */
   readonly cpus?: number;
   /** The memory of each member, 64 MiB or more. The data may take half of it. @default 512 MiB */
   readonly memory?: Size;
@@ -157,7 +157,7 @@ function membersOf(
       VALKEY_PORT: `${port}`,
       PEER_PORT: `${peerPort}`,
     },
-    container: { user: "999:999", ...(props.cpus === undefined && { cpuHardLimit: false }) },
+    container: { user: "999:999" },
     ...roles,
   };
 }

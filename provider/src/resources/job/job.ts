@@ -5,7 +5,6 @@ import { timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import { accessOf, isSameCluster, withCluster } from "../cluster-client";
 import { plannedId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
-import { warnOfDefaultMemory } from "../default-memory";
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
@@ -72,7 +71,6 @@ export const jobResource = withProviderData<ProviderData>().resource({
   modifyPlan: (context, request) => {
     const { diagnostics } = context;
     const { planned, prior } = request;
-    warnOfDefaultMemory(context, "Job", request);
     if (!isSameSchedule(planned, prior)) {
       warnOfReadings(diagnostics, planned);
       warnIfOver(diagnostics, planned);

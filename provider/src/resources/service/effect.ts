@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { containerParts, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
+import { containerParts, limitsOf, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
 import { isSameCluster } from "../cluster-client";
@@ -82,5 +82,6 @@ function partsOf(model: ServiceModel): Readonly<Record<string, unknown>> {
   // Forms that mean the same, such as an empty list and none, become equal.
   const plain = modelOf(sameFields, inputOf(sameFields, model), null);
   const { provision, ...service } = serviceInput({ ...model, ...plain });
-  return containerParts(fields, { ...service, ...provision });
+  const limits = limitsOf({ ...service, memMiB: model.memory_mib });
+  return containerParts(fields, { ...service, ...limits, ...provision });
 }

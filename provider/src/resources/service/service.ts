@@ -2,7 +2,6 @@ import { isUnknown, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster } from "../declared";
-import { warnOfDefaultMemory } from "../default-memory";
 import type { ProviderData } from "../provider-data";
 import { warnOfOtherProcessors } from "./default-images";
 import { handOverDomains, removeAfterHandOver } from "./domains";
@@ -72,7 +71,6 @@ async function planService(
   request: PlanRequest<typeof serviceSchema>,
 ): Promise<ServicePlan> {
   const { planned: proposed, prior } = request;
-  warnOfDefaultMemory(context, "Service", request);
   const planned = withKeptImage(context, proposed, prior);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);

@@ -34,7 +34,7 @@ export function resourceFields({ limits, reservations, stopGracePeriodMs }: Serv
   return {
     cpus: Math.max(0.01, Math.round(cpus * 100) / 100),
     memory: size(memory),
-    memoryLimit: memoryLimit > memory ? size(memoryLimit) : undefined,
+    memoryLimit: size(Math.max(memoryLimit, memory)),
     killGraceMs: Math.round(stopGracePeriodMs ?? composeStopMs),
   };
 }

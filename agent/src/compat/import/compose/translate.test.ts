@@ -28,7 +28,8 @@ test("Swarm's deploy gives instances, constraints and limits", () => {
   const { of } = imported({ web: { image, deploy }, all: { image, deploy: { mode: "global" } } });
   expect(of("web")).toContain('instances: 3, constraints: [Constraint.unlike("zone", "a\\\\.b"), ');
   expect(of("web")).toContain('cpus: 0.5, memory: "100MiB", memoryLimit: "1GiB"');
-  expect(of("web")).not.toContain("cpuHardLimit");
+  expect(of("web")).toContain("cpuHardLimit: true");
+  expect(of("all")).not.toContain("cpuHardLimit");
   expect(of("all")).toContain("everywhere: true");
 });
 

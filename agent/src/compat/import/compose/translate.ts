@@ -95,7 +95,7 @@ function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
     ...containerFields(parts, member, storage.hasVolume(member)),
     aliases: filled(network.aliasesOf(member)),
     ...storage.containerFields(member),
-    cpuHardLimit: service.limits.cpus ? undefined : false,
+    cpuHardLimit: service.limits.cpus ? true : undefined,
   });
   const ports = (): Fields => {
     network.noteUnknownPorts(member);

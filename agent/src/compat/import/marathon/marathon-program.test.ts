@@ -76,7 +76,7 @@ it("writes a group as a program, and sums up what the user must know", () => {
        // TODO container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' with
        // 'covey volumes import'
        volumes: [shopDbData.at("/var/lib/postgresql/data")],
-       container: { cpuHardLimit: false, marathonVariables: true },
+       container: { marathonVariables: true },
      });
 
      const shopWeb = cluster.addService("shop-web", {
@@ -94,7 +94,6 @@ it("writes a group as a program, and sums up what the user must know", () => {
        container: {
          workdir: "/mnt/mesos/sandbox",
          entrypoint: ["/bin/sh", "-c"],
-         cpuHardLimit: false,
        },
        dependsOn: [shopDb],
      });

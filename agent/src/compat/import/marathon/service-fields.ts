@@ -79,6 +79,7 @@ export function containerFields(
     container ?? {};
   return {
     ...(same as Fields),
+    cpuHardLimit: same.cpuHardLimit === true ? true : undefined,
     shm: shmMiB === undefined ? undefined : size(shmMiB),
     tmpfs: tmpfs && Object.fromEntries(tmpfs.map(({ path, sizeMiB }) => [path, size(sizeMiB)])),
     extraHosts: filled(byName(extraHosts, "address")),

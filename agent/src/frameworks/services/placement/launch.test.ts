@@ -1,5 +1,6 @@
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { resources, serviceSpec } from "../../../../test/samples/specs";
+import type { ServiceSpec } from "../../../model/service";
 import type { Offer } from "../../../model/sharing/offer";
 import type { Portion } from "../../../model/sharing/portion";
 import { portion } from "../../../model/sharing/portion";
@@ -35,6 +36,24 @@ describe("an instance launched on an offer", () => {
     const offer = { ...offerOf("o1", portion(resources())), attributes: { rack: "r 1" } };
     const [call] = scheduler.event({ kind: "offers", offers: [offer] }, at);
     expect(call).toHaveProperty("operations.0.tasks.0.env", { RACK: "r 1", ZONE: "none" });
+  });
+
+  const marathon = { posted: "{}", createdMs: 0, configuredMs: 0, changedMs: 0 };
+
+  it.each<[Partial<ServiceSpec>, number, boolean]>([
+    [{ memMiB: 64 }, 1024, false],
+    [{ memMiB: 512, container: { user: "app" } }, 1024, false],
+    [{ memMiB: 2048 }, 2048, false],
+    [{ memMiB: 64, memLimitMiB: 64, container: { cpuHardLimit: true } }, 64, true],
+    [{ memMiB: 64, marathon }, 64, false],
+  ])("names both of its limits: %j", (sizes, memLimitMiB, cpuHardLimit) => {
+    const scheduler = new ServicesScheduler(new SeededRandom(1));
+    scheduler.desired({ web: serviceSpec("web", { instances: 1, ...sizes }) }, true, at);
+    const offers = [offerOf("o1", portion(resources({ memMiB: 4096 })))];
+    const [call] = scheduler.event({ kind: "offers", offers }, at);
+    const container = { ...sizes.container, cpuHardLimit };
+    const tasks = [{ memMiB: sizes.memMiB, memLimitMiB, container }];
+    expect(call).toMatchObject({ operations: [{ tasks }] });
   });
 
   it("says nothing of reservations where there are none", () => {

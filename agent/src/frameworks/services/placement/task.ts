@@ -3,6 +3,7 @@ import type { ServiceSpec } from "../../../model/service";
 import { servicesRole } from "../../../model/sharing/role";
 import { labelsOfTags, taskLabels } from "../../../model/task/task-labels";
 import { type TaskPort, type TaskSpec, type TaskTerms, templateOf } from "../../../model/task/task";
+import { limitsOf } from "../../../model/task/usual-limits";
 import { placedLabels } from "../../kit/known-task";
 import type { OfferedRoom } from "../../kit/offer-pass";
 import type { ServiceState } from "../state/service-state";
@@ -22,6 +23,7 @@ export function taskBuilder(
   const terms = termsBuilder(service);
   const prefix = `${spec.name}.${version}.`;
   const image = imageOf(service);
+  const { memLimitMiB, container } = limitsOf(spec);
   const build: TaskBuilder = (room, ports, suffix) => {
     const { attributes } = room;
     const { labels, health, readiness, killGraceMs } = terms((attribute) => attributes[attribute]);
@@ -37,6 +39,8 @@ export function taskBuilder(
       env: envOf(spec, room),
       cpus: spec.cpus,
       memMiB: spec.memMiB,
+      memLimitMiB,
+      container,
       network: spec.network,
       health,
       readiness,
@@ -51,7 +55,8 @@ export function taskBuilder(
 function moreFieldsOf(spec: ServiceSpec): object | undefined {
   const { image, command, env, cpus, memMiB, network, health, readiness, killGraceMs, ...others } =
     templateOf(spec);
-  return Object.keys(others).length === 0 ? undefined : others;
+  const { memLimitMiB, container, ...more } = others;
+  return Object.keys(more).length === 0 ? undefined : more;
 }
 
 function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {

@@ -1,6 +1,6 @@
 import { serviceSpec } from "../../../../test/samples/specs";
 import type { ServiceSpec } from "../../../model/service";
-import { sameSpec, specVersion } from "./version";
+import { inheritVersion, sameSpec, specVersion } from "./version";
 
 const web = serviceSpec("web", { env: { A: "1", B: "2" } });
 
@@ -16,6 +16,13 @@ describe("a service's version", () => {
     expect(specVersion(JSON.parse(JSON.stringify(web)) as ServiceSpec)).toBe(version);
     expect(sameSpec(web, JSON.parse(JSON.stringify(web)) as ServiceSpec)).toBe(true);
     expect(sameSpec(web, { ...web, instances: 9 })).toBe(false);
+  });
+
+  it("stays if a program drops a limit that equals the default, so that nothing restarts", () => {
+    const before = { ...web, memLimitMiB: 1024, container: { cpuHardLimit: false } };
+    expect(specVersion(inheritVersion(before, web))).toBe(specVersion(before));
+    for (const other of [{ memLimitMiB: 512 }, { container: { cpuHardLimit: true } }])
+      expect(specVersion(inheritVersion({ ...web, ...other }, web))).toBe(specVersion(web));
   });
 
   it("changes with a secret's digest, and says nothing of its value", () => {

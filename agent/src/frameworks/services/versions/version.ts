@@ -3,6 +3,7 @@ import { shownProvision } from "../../../model/task/provision";
 import { serviceFields, type ServiceSpec } from "../../../model/service";
 import type { TaskTerms } from "../../../model/task/task";
 import { termsOf } from "../../../model/task/task";
+import { limitsOf } from "../../../model/task/usual-limits";
 import { canonicalJson, fingerprint } from "../../../model/fingerprint";
 
 const versions = new WeakMap<ServiceSpec, string>();
@@ -69,7 +70,8 @@ export function sameContainers(a: ServiceSpec, b: ServiceSpec): boolean {
 function containersOf(spec: ServiceSpec): unknown {
   // By value: the same secrets have other digests under a new token of the cluster.
   const secrets = spec.provision?.secrets?.map(({ name, value }) => ({ name, value }));
-  return containerParts(serviceFields, { ...spec, provision: { ...spec.provision, secrets } });
+  const provision = { ...spec.provision, secrets };
+  return containerParts(serviceFields, { ...spec, ...limitsOf(spec), provision });
 }
 
 export function sameSpec(a: ServiceSpec, b: ServiceSpec): boolean {

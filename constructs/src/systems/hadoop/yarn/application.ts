@@ -107,7 +107,6 @@ export function clientJob(layout: Layout, props: AnyProps): JobProps {
       ...(isFormer && { [findJarPath]: File.program(join(program, "find-jar.sh")) }),
     },
     container: {
-      cpuHardLimit: false,
       ...job.container,
       entrypoint: ["bash", isFormer ? findJarPath : submitPath],
     },

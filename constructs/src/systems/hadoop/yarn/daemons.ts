@@ -88,8 +88,6 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
       YARN_FOLDER: layout.folder,
     },
     secrets: login.secrets,
-    // Java's start needs far more than a ResourceManager's share.
-    container: { cpuHardLimit: false },
     health: check("is_healthy", patient),
     dnsNames: { active: check("is_active", { intervalMs: 5000, minFailures: 2 }) },
     problems: {

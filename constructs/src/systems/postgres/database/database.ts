@@ -119,7 +119,6 @@ function addKeeper(
       init: true,
       user: "postgres",
       workdir: "/",
-      cpuHardLimit: false,
       ...given(props, "readOnlyRoot"),
     },
     files: { "/program": File.program(join(__dirname, "program")) },
