@@ -24,7 +24,14 @@ export { clusterNetwork, isolations, networkRange } from "../model/node/cluster-
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
 export { type Claim, claimsOf, clashes, domainProblems, type DomainView } from "./domain";
-export { boundsMs, recent, reportsVariable, usualErrorAlert } from "../model/requests";
+export {
+  balancerSockets,
+  boundsMs,
+  recent,
+  reportsVariable,
+  streamNiceness,
+  usualErrorAlert,
+} from "../model/requests";
 export { routeNames } from "../model/routes";
 export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";
@@ -71,7 +78,8 @@ export { certificateSecrets, endsAtOnce, serviceInputFields } from "../model/ser
 export type { OwnedKind, Owner, OwnersView } from "./owner";
 export { leadsTo, serviceBehind } from "../model/leads-to";
 export { servicesOfStorage, storageLabels } from "../model/volume/storage";
-export { askedFields, checkFields } from "../model/task/health";
+export { askedFields, checkFields, usualReplaceAfterMs } from "../model/task/health";
+export { portReadinessOf, updatesForPort } from "../model/awaited-port";
 export { templateFields } from "../model/task/task";
 export { limitsOf } from "../model/task/usual-limits";
 export { containerPatterns, stopSignals, ulimitNames } from "../model/task/container";
@@ -118,7 +126,7 @@ export { imageLimits, sizeText } from "../model/image/blob";
 export type { LayerUpload } from "../model/image/blob";
 export { platformPattern, runsOn } from "../model/image/platform";
 export { ownImage, shortName } from "../model/image/reference";
-export { version } from "./version";
+export { explainTooOld, leastVersion, version } from "./version";
 export { decodePrincipalKey, digestKeyIn } from "./principal-key";
 export { type NewerPart, newestPart, olderAgents } from "./since";
 export { leastOf } from "../model/scale";

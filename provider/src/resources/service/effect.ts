@@ -51,13 +51,20 @@ function howReplaced(service: ServiceModel): string {
   return `${endsFirst}${instances > 1 ? ", one by one" : ""}`;
 }
 
-function howReplacedWithoutVolumes({ exclusive, everywhere, ports, update }: ServiceModel): string {
+function howReplacedWithoutVolumes(model: ServiceModel): string {
+  const { exclusive, everywhere, ports, update, container, shared_ports: shared } = model;
   // A fixed port of the node is free for the next instance only when the old one has ended.
   const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  if ([exclusive, everywhere && hasFixedPort].some(Boolean)) return endsFirst;
+  const writesVolume = !everywhere && !shared?.length && writesDockerVolume(container);
+  if ([exclusive, everywhere && hasFixedPort, writesVolume].some(Boolean)) return endsFirst;
   const { at_once: atOnce, canary } = update ?? {};
   const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";
   return `instances are replaced ${pace}${canary ? ` after a canary of ${canary}` : ""}`;
+}
+
+function writesDockerVolume(container: ServiceModel["container"]): boolean {
+  const volumes = container?.volumes ?? [];
+  return volumes.some(({ source, read_only: readOnly }) => !readOnly && !source.startsWith("/"));
 }
 
 function listed(causes: readonly string[]): string {

@@ -20,7 +20,9 @@ export function specVersion(spec: ServiceSpec): string {
   const known = versions.get(spec);
   if (known !== undefined) return known;
   const provision = shownProvision(spec.provision);
-  const version = fingerprint({ ...asWritten(spec), provision, instances: undefined });
+  // A master of 0.5.0 does not know `scratch`, and must find the same version.
+  const uncounted = { instances: undefined, scratch: undefined };
+  const version = fingerprint({ ...asWritten(spec), provision, ...uncounted });
   versions.set(spec, version);
   return version;
 }
