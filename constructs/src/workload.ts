@@ -123,7 +123,7 @@ export interface WorkloadProps {
   readonly labels?: Readonly<Record<string, string>>;
   /** Program and its arguments. @default the image's */
   readonly command?: readonly string[];
-  /** Time from the signal TERM, which asks a container to end, to KILL. @default 3000 */
+  /** Time from the signal TERM, which asks a container to end, to KILL. @default 30000 */
   readonly killGraceMs?: number;
   /** Rules for the nodes on which containers may run. @default none: spread over the nodes */
   readonly constraints?: readonly Constraint[];
@@ -221,7 +221,7 @@ export abstract class Workload extends Construct {
   readonly env: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   readonly command: readonly string[] | undefined;
-  readonly killGraceMs: number;
+  readonly killGraceMs: number | undefined;
   readonly constraints: readonly Constraint[];
   readonly container: ContainerOptions | undefined;
   readonly pull: "missing" | "always";
@@ -258,7 +258,8 @@ export abstract class Workload extends Construct {
     this.env = mapOf(config.env);
     this.labels = mapOf(config.labels);
     this.command = config.command && listOf(config.command);
-    this.killGraceMs = atLeast(this.title, "killGraceMs", config.killGraceMs ?? 3000, 0);
+    this.killGraceMs =
+      config.killGraceMs && atLeast(this.title, "killGraceMs", config.killGraceMs, 0);
     this.constraints = listOf(config.constraints);
     this.container = config.container;
     this.pull = config.pull ?? "missing";
@@ -283,7 +284,7 @@ export abstract class Workload extends Construct {
       cpus: this.cpus,
       memoryMib: this.memory.toMebibytes(),
       network: this.networkWord(),
-      killGraceMs: this.killGraceMs,
+      ...given({ killGraceMs: this.killGraceMs }, "killGraceMs"),
       ...this.limit(),
       ...(holdsAny(this.links) && { links: whenKnown(this.links, targetsOf) }),
       ...(this.gpus !== 0 && { gpus: this.gpus }),

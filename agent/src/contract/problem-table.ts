@@ -365,6 +365,12 @@ const rows = {
       page: "guides/domains",
       alert: { ofLostNode: "never" },
     },
+    connections: {
+      meaning:
+        "A port of this load balancer has all the connections that it may have. Further clients wait.",
+      remedy: "Raise the load balancer's `maxConnections`, and its `memory` by the same factor.",
+      page: "guides/load-balancing",
+    },
     routes: {
       meaning:
         "An instance of this load balancer lacks a route or a certificate of a service's `domains`. It serves the others.",

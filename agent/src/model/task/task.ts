@@ -237,7 +237,7 @@ export const templateFields = {
   killGraceMs: whole({
     inPlace: true,
     wire: 12,
-    default: 3000,
+    default: 30_000,
     min: 0,
     max: 86_400_000,
     says: "Time between the signal to end (TERM) and the one that kills (KILL).",
