@@ -327,6 +327,7 @@ describe("whatever Terraform knows only later", () => {
       rollback: false,
       revision: "r",
       formerImages: ["web:0"],
+      scratch: ["/cache"],
       rebalance: false,
       mayStop: { command: ["may"], timeoutMs: 1000 },
       beforeStop: { command: ["before"], timeoutMs: 1000 },

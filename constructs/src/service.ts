@@ -121,16 +121,16 @@ export interface ServiceProps extends WorkloadProps {
    */
   readonly exclusive?: boolean | Late;
   /**
-   * An instance that fails this check leaves DNS and is replaced.
-   * @default none: an instance is healthy as long as it runs
+   * An instance that fails this check leaves DNS, and is replaced if it does not recover.
+   * @default none: an instance is replaced only when it ends
    */
   readonly health?: Health;
   /**
    * While this check fails, the instance is not in DNS and an update waits, but the instance is not
-   * replaced.
-   * @default none
+   * replaced. `false`: an instance without `health` is ready as soon as it runs.
+   * @default without `health`, the instance must listen on its first TCP port
    */
-  readonly readiness?: Health;
+  readonly readiness?: Health | false;
   /**
    * Any text, such as a commit or an image's digest. When it changes, all instances are replaced
    * one by one. With `pull: "always"` this rolls out a new build of the same tag.
@@ -243,7 +243,7 @@ export class Service extends Workload implements Linkable {
     this.tags = listOf(config.tags);
     this.exclusive = (config.exclusive ?? false) as boolean;
     this.health = config.health;
-    this.readiness = config.readiness;
+    this.readiness = config.readiness === false ? undefined : config.readiness;
     const { beforeUpdate: job } = config;
     this.beforeUpdate = typeof job === "object" ? job.name : job;
     this.rollback = (config.rollback ?? true) as boolean;
@@ -254,6 +254,7 @@ export class Service extends Workload implements Linkable {
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages", "scratch"),
+      ...(config.readiness === false && { awaitPort: false }),
       ...this.ofDomains(config),
       ...this.ofSystems(config),
       ...this.optional(),

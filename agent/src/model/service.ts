@@ -4,7 +4,7 @@ import { domainsMost } from "./routes";
 import { instancesMost, scaleFields } from "./scale";
 import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
-import { askedFields } from "./task/health";
+import { askedFields, healthInputFields } from "./task/health";
 import { taskLimits } from "./task/limits";
 import { provisionInputFields } from "./task/provision";
 import { protocols, templateFields } from "./task/task";
@@ -395,6 +395,13 @@ export function endsAtOnce(service: {
 /** The fields as the API takes them, where they differ from the stored ones. */
 export const serviceInputFields = {
   ...serviceFields,
+  health: object({ ...serviceFields.health, fields: healthInputFields }),
+  awaitPort: flag({
+    inPlace: true,
+    optional: true,
+    unless: true,
+    says: "Without `health` and `readiness`, an instance is ready while it listens on its first TCP port. `false`: it is ready as soon as it runs. Default: true.",
+  }),
   readiness: object({ ...serviceFields.readiness, fields: askedFields }),
   provision: object({ optional: true, fields: provisionInputFields }),
 } as const;

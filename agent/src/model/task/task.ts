@@ -225,7 +225,7 @@ export const templateFields = {
     optional: true,
     wire: 11,
     fields: checkFields,
-    says: "Decides whether an instance is healthy. Without it, an instance is healthy as soon as it runs.",
+    says: "Decides whether an instance is healthy. One that fails leaves DNS, and is replaced if it does not recover.",
   }),
   /** `maxFailures` has no effect here. */
   readiness: object({
@@ -396,6 +396,7 @@ export function termsOf({ labels, health, readiness, killGraceMs }: TaskTerms): 
 export interface TaskStatus {
   readonly taskId: string;
   readonly state: TaskState;
+  /** `unhealthy` with TASK_RUNNING: the task has failed its health check for `replaceAfterMs`, and waits to be replaced. */
   readonly reason: TaskReason | undefined;
   readonly message: string;
   /**

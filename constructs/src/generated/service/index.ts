@@ -13,6 +13,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly artifacts?: ServiceArtifacts[] | cdktf.IResolvable;
   /**
+  * Without `health` and `readiness`, an instance is ready while it listens on its first TCP port. `false`: it is ready as soon as it runs. Default: true.
+  */
+  readonly awaitPort?: boolean | cdktf.IResolvable;
+  /**
   * With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The instance stops when this command exits with 0. It must be safe to repeat.
   */
   readonly beforeStop?: ServiceBeforeStop;
@@ -81,7 +85,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly gpus?: number;
   /**
-  * Decides whether an instance is healthy. Without it, an instance is healthy as soon as it runs.
+  * Decides whether an instance is healthy. One that fails leaves DNS, and is replaced if it does not recover.
   */
   readonly health?: ServiceHealth;
   /**
@@ -6983,6 +6987,7 @@ export class Service extends cdktf.TerraformResource {
       forEach: config.forEach
     });
     this._artifacts.internalValue = config.artifacts;
+    this._awaitPort = config.awaitPort;
     this._beforeStop.internalValue = config.beforeStop;
     this._beforeUpdate = config.beforeUpdate;
     this._certificate.internalValue = config.certificate;
@@ -7059,6 +7064,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get artifactsInput() {
     return this._artifacts.internalValue;
+  }
+
+  // await_port - computed: false, optional: true, required: false
+  private _awaitPort?: boolean | cdktf.IResolvable;
+  public get awaitPort() {
+    return this.getBooleanAttribute('await_port');
+  }
+  public set awaitPort(value: boolean | cdktf.IResolvable) {
+    this._awaitPort = value;
+  }
+  public resetAwaitPort() {
+    this._awaitPort = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get awaitPortInput() {
+    return this._awaitPort;
   }
 
   // before_stop - computed: false, optional: true, required: false
@@ -7975,6 +7996,7 @@ export class Service extends cdktf.TerraformResource {
   protected synthesizeAttributes(): { [name: string]: any } {
     return {
       artifacts: cdktf.listMapper(serviceArtifactsToTerraform, false)(this._artifacts.internalValue),
+      await_port: cdktf.booleanToTerraform(this._awaitPort),
       before_stop: serviceBeforeStopToTerraform(this._beforeStop.internalValue),
       before_update: cdktf.stringToTerraform(this._beforeUpdate),
       certificate: serviceCertificateToTerraform(this._certificate.internalValue),
@@ -8041,6 +8063,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceArtifactsList",
+      },
+      await_port: {
+        value: cdktf.booleanToHclTerraform(this._awaitPort),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       before_stop: {
         value: serviceBeforeStopToHclTerraform(this._beforeStop.internalValue),
