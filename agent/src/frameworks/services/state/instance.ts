@@ -27,6 +27,8 @@ export interface Instance extends KnownTask {
   /** The image of its container, as its agent has reported it. */
   imageId?: string | undefined;
   digest?: string | undefined;
+  /** Every node reaches the Docker volumes that it writes, as its agent has reported. */
+  hasNetworkVolumes?: boolean;
 }
 
 /** Whether the instance runs and its start is over. It may be too busy to pass its checks. */
@@ -38,6 +40,7 @@ export function isAtWork({ state, wasReady }: Instance): boolean {
 export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSpec): void {
   one.imageId ??= labels[taskLabels.imageId];
   one.digest ??= labels[taskLabels.digest];
+  if (taskLabels.networkVolumes in labels) one.hasNetworkVolumes = true;
   one.wasReady ||= one.readySinceMs !== undefined;
   if (status.reason === "unhealthy") one.failedCheck = true;
   const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
