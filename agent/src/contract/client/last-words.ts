@@ -1,3 +1,4 @@
+import type { LogsQuery } from "../task";
 import type { WhyView } from "../views";
 import type { ApiClient } from "./api-client";
 import type { CallOptions } from "./route-calls";
@@ -11,6 +12,10 @@ export interface LastWords {
 }
 
 const linesMax = 10;
+/** The cause often stands above a stack trace. */
+const errorLinesMax = 20;
+/** A log's `tail` counts the lines of both streams, also if only one is asked for. */
+const searchedLines = 10_000;
 const charactersMax = 4000;
 
 /**
@@ -25,11 +30,28 @@ export async function lastWords(
   const [last] = [...failures].sort((a, b) => b.atMs - a.atMs);
   if (!last) return undefined;
   try {
-    const said = plain(await read(await client.logs(last.taskId, { tail: linesMax }, call)));
+    const said = await endOfOutput((query) => client.logs(last.taskId, query, call), linesMax);
     return said === "" ? undefined : { taskId: last.taskId, said, hint: hintFor(said) };
   } catch {
     return undefined;
   }
+}
+
+/**
+ * The last lines, and the end of standard error if they lack a part of it. A program that buffers its
+ * standard output writes all its progress at the exit, after the error.
+ */
+export async function endOfOutput(
+  logs: (query: LogsQuery) => Promise<AsyncIterable<Uint8Array>>,
+  tail: number,
+): Promise<string> {
+  const linesOf = async (query: LogsQuery) => plain(await read(await logs(query))).split("\n");
+  const last = await linesOf({ tail });
+  const all = await linesOf({ tail: searchedLines, stream: "stderr" }).catch((): string[] => []);
+  const errors = all.slice(-errorLinesMax);
+  if (errors.every((line) => line === "" || last.includes(line))) return last.join("\n");
+  const others = last.filter((line) => !errors.includes(line));
+  return [...others, ...(others.length > 0 ? ["--- standard error:"] : []), ...errors].join("\n");
 }
 
 /** Messages of s6 (`can only run as pid 1`), runit (`must be run as process no 1`) and others. */
