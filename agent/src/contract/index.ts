@@ -65,7 +65,7 @@ export {
   headerLimits,
   provisionLimits,
 } from "../model/task/limits";
-export { lastWords } from "./client/last-words";
+export { endOfOutput, lastWords } from "./client/last-words";
 export { missingLinks } from "./client/missing-links";
 export type { LastWords } from "./client/last-words";
 export type { Exchange, ExchangeAnswer, ExchangeRequest } from "./client/exchange";
