@@ -43,7 +43,6 @@ const portFields = {
   public: flag({
     optional: true,
     unless: false,
-    since: "0.3.0",
     says: "The nodes' firewall leaves this port open to every machine.",
   }),
 } as const;
@@ -166,7 +165,6 @@ export const serviceFields = {
   scope: text({
     inPlace: true,
     optional: true,
-    since: "0.5.0",
     pattern: servicePattern,
     says: "The stage, app or preview that it belongs to. The command line and the console filter by it.",
   }),
@@ -179,8 +177,6 @@ export const serviceFields = {
     inPlace: true,
     internal: true,
     optional: true,
-    since: "0.2.0",
-    withoutIt: "its instances are replaced, one by one",
   }),
   /** Version 0.1.0 stored the service, so its instances get the variable `HOST` behind a bridge too. */
   keepsHost: flag({
@@ -188,17 +184,14 @@ export const serviceFields = {
     internal: true,
     optional: true,
     unless: false,
-    since: "0.3.0",
-    withoutIt: "the node's agent decides whether a new instance gets `HOST`",
   }),
   /** A deploy has removed the service. It runs until nothing leads to it. */
-  retired: flag({ inPlace: true, internal: true, optional: true, unless: false, since: "0.4.0" }),
+  retired: flag({ inPlace: true, internal: true, optional: true, unless: false }),
   /** Marathon's API made the service. A definition from elsewhere takes it over. */
   marathon: object({
     inPlace: true,
     internal: true,
     optional: true,
-    since: "0.3.0",
     fields: marathonFields,
   }),
   instances: whole({
@@ -212,13 +205,11 @@ export const serviceFields = {
     inPlace: true,
     optional: true,
     unless: false,
-    since: "0.2.0",
     says: "In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.",
   }),
   scale: object({
     inPlace: true,
     optional: true,
-    since: "0.3.0",
     fields: scaleFields,
     says: "Autoscaling, in place of `instances`: a load sets the number of instances. An apply does not reset it.",
   }),
@@ -226,7 +217,6 @@ export const serviceFields = {
     inPlace: true,
     optional: true,
     unless: false,
-    since: "0.3.0",
     says: "With `scale`: the instances above its `min` use spare capacity and can be preempted.",
   }),
   ...templateFields,
@@ -256,7 +246,6 @@ export const serviceFields = {
   }),
   publicSharedPorts: list({
     optional: true,
-    since: "0.3.0",
     of: whole({ min: 1, max: 65535 }),
     max: taskLimits.ports,
     says: "The nodes' firewall leaves these shared ports open to every machine.",
@@ -291,20 +280,17 @@ export const serviceFields = {
   beforeUpdate: text({
     inPlace: true,
     optional: true,
-    since: "0.2.0",
     pattern: servicePattern,
     says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. Services that name the same job share one run for a release. If it fails, the old version stays, and the next deploy runs it again. Scaling and replacements do not run it.",
   }),
   near: text({
     inPlace: true,
     optional: true,
-    since: "0.3.0",
     pattern: volumePattern,
     says: "The name of a volume. Among nodes with equally many instances, a new instance prefers one that holds a member of this volume.",
   }),
   nodeEnv: map({
     optional: true,
-    since: "0.3.0",
     keys: containerPatterns.envName,
     of: text({ min: 1, max: 128 }),
     max: serviceLimits.constraints,
@@ -313,7 +299,6 @@ export const serviceFields = {
   last: text({
     inPlace: true,
     optional: true,
-    since: "0.3.0",
     max: 15,
     says: "With `volumes`: one of the further names in DNS, such as `primary`. An update stops the instance that has this name after all others.",
   }),
@@ -321,34 +306,28 @@ export const serviceFields = {
     inPlace: true,
     optional: true,
     unless: true,
-    since: "0.2.0",
-    withoutIt: "a new version that does not become healthy is left as it is",
     says: "Whether Covey rolls back to the last good version when a new one does not become healthy. Default: true.",
   }),
   update: object({
     inPlace: true,
     optional: true,
-    since: "0.2.0",
     fields: updateFields,
     says: "The pace of a rolling update, and its canary.",
   }),
   certificate: object({
     optional: true,
-    since: "0.2.0",
     fields: certificateFields,
     says: "A certificate that the cluster gets by ACME and renews. Instances find it with its key in `/run/secrets/certificate.pem`. They must answer the authority on port 80, as a load balancer with `https` does.",
   }),
   domains: list({
     inPlace: true,
     optional: true,
-    since: "0.5.0",
     of: domain,
     max: domainsMost,
     says: "Load balancers with `serves_domains` lead the requests for these hosts to the service's first port, and get their certificates.",
   }),
   servesDomains: object({
     optional: true,
-    since: "0.5.0",
     fields: servingFields,
     says: "Only for the service of a `covey_load_balancer`, which sets it: the instances serve the `domains` of all services.",
   }),
@@ -356,14 +335,11 @@ export const serviceFields = {
     inPlace: true,
     optional: true,
     unless: true,
-    since: "0.2.0",
-    withoutIt: "instances move to nodes with fewer of them",
     says: "Whether an instance may move to a node that joins or returns, if that node has two fewer instances than another. Instances with a writable volume never move. Default: true.",
   }),
   revision: text({
     optional: true,
     unless: "",
-    since: "0.2.0",
     max: serviceLimits.revisionCharacters,
     says: 'Any text, such as a commit or an image\'s digest. When it changes, all instances are replaced one by one. Use it with `pull = "always"` to roll out a new build of the same tag.',
   }),

@@ -138,8 +138,6 @@ export const templateFields = {
     inPlace: true,
     optional: true,
     wire: 47,
-    since: "0.3.0",
-    withoutIt: "a new instance runs the image that has the tag at that time",
     fields: imageBuildFields,
   }),
   command: command({
@@ -179,7 +177,6 @@ export const templateFields = {
     optional: true,
     wire: 53,
     wireType: "double",
-    since: "0.3.0",
     attribute: "memory_limit_mib",
     min: 4,
     max: taskLimits.memoryMiB,
@@ -204,13 +201,11 @@ export const templateFields = {
     optional: true,
     unless: true,
     wire: 54,
-    since: "0.5.0",
     says: '`false`: the containers reach everything in the cluster, whatever its `isolation`. Only containers with the network `"cluster"` are ever isolated.',
   }),
   links: map({
     optional: true,
     wire: 52,
-    since: "0.3.0",
     keys: containerPatterns.linkName,
     of: text({
       pattern: {
@@ -255,7 +250,6 @@ export const templateFields = {
     optional: true,
     attribute: "labels",
     wire: 37,
-    since: "0.2.0",
     keys: {
       regex: /^(?!covey\.)[^=\0]{1,256}$/,
       rule: "1 to 256 characters without '=', not beginning with 'covey.'",
@@ -267,13 +261,12 @@ export const templateFields = {
   volumes: list({
     optional: true,
     wire: 38,
-    since: "0.2.0",
     of: object({ fields: mountFields }),
     max: taskLimits.volumes,
     says: "Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.",
   }),
   /** The number of an instance of a service with volumes, from 0. */
-  member: whole({ internal: true, optional: true, wire: 39, since: "0.2.0", min: 0, max: 10_000 }),
+  member: whole({ internal: true, optional: true, wire: 39, min: 0, max: 10_000 }),
   /** The task is among the first of its version, so its node refuses an image with a `VOLUME` that nothing covers. */
   folderCheck: object({
     internal: true,
@@ -286,7 +279,6 @@ export const templateFields = {
   dnsNames: list({
     optional: true,
     wire: 40,
-    since: "0.2.0",
     of: object({ fields: dnsNameFields }),
     max: taskLimits.dnsNames,
     says: "Further names in DNS, each for the instances that pass its check, such as a database's primary. These checks replace nothing and hold up no update.",
@@ -294,21 +286,18 @@ export const templateFields = {
   mayStop: object({
     optional: true,
     wire: 48,
-    since: "0.3.0",
     fields: stopCommandFields,
     says: "With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this command exits with 0 in its container. Otherwise it runs again after a second.",
   }),
   beforeStop: object({
     optional: true,
     wire: 49,
-    since: "0.3.0",
     fields: stopCommandFields,
     says: "With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The instance stops when this command exits with 0. It must be safe to repeat.",
   }),
   problems: list({
     optional: true,
     wire: 50,
-    since: "0.3.0",
     of: object({ fields: problemFields }),
     max: taskLimits.problems,
     says: "While one of these checks fails in an instance, its output is a standing problem of the service. They replace nothing and hold up no update.",
@@ -316,7 +305,6 @@ export const templateFields = {
   loadCommand: object({
     optional: true,
     wire: 51,
-    since: "0.3.0",
     fields: loadCommandFields,
     says: "Reports the load for services that scale by a report of this one. Without it, they read the report by HTTP.",
   }),
@@ -324,7 +312,6 @@ export const templateFields = {
     optional: true,
     unless: false,
     wire: 41,
-    since: "0.2.0",
     says: "Instances get a token for Consul's sessions and for keys below a prefix of their own, in the secrets `consul-token`, `consul-prefix` and `consul-url`.",
   }),
   /** Absent if the task's container exists already. */
