@@ -11,6 +11,7 @@ import type {
 } from "../ports/framework";
 import type { AskRecentCounts } from "../ports/history";
 import type { Resolver } from "../ports/resolver";
+import type { AskFolders } from "../ports/image-folders";
 import type { AskSelfTest } from "../ports/self-test";
 import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
 import { BackupsFramework, backupsFramework } from "./backups/backups";
@@ -62,6 +63,7 @@ export interface FrameworkAdapters {
   readonly importCalls: ImportCalls;
   readonly askMember: AskMember;
   readonly askSelfTest?: AskSelfTest | undefined;
+  readonly askFolders?: AskFolders | undefined;
   readonly recentCounts: AskRecentCounts;
   readonly images: ImagesWorld;
   readonly backups: BackupsWorld;
@@ -90,6 +92,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       catalog: adapters.catalog,
       askMember: adapters.askMember,
       askSelfTest: adapters.askSelfTest,
+      askFolders: adapters.askFolders,
       certificates,
       domains: {
         claim: (spec, store) => domains.claims.claim(spec, store),

@@ -1,3 +1,4 @@
+import { folderRefusalOfTask } from "../../src/model/task/image-folders";
 import type { TaskSpec } from "../../src/model/task/task";
 import type { Clock } from "../../src/ports/clock";
 import type {
@@ -30,6 +31,10 @@ export interface MemoryContainersOptions {
 export class MemoryContainers implements Containers {
   /** Images that do not exist. */
   readonly missingImages = new Set<string>();
+  /** The paths that images declare by `VOLUME`. */
+  readonly imageFolders = new Map<string, readonly string[]>();
+  /** Names of Docker volumes that all nodes reach. */
+  readonly networkVolumes = new Set<string>();
   readonly kept = new MemoryStock();
   readonly ensureArtifacts = (): Promise<PulledImage[]> => Promise.resolve([]);
   /** The progress messages of every pull. */
@@ -100,11 +105,15 @@ export class MemoryContainers implements Containers {
     return this.call("create", () => {
       if (this.ofTask(spec.id) !== undefined)
         throw new ContainerError("name-taken", `container covey-${spec.id} exists already`);
+      const refusal = folderRefusalOfTask(this.imageFolders.get(spec.image) ?? [], spec);
+      if (refusal !== undefined) throw new ContainerError("refused", refusal);
+      const isShared = spec.container?.volumes?.some((one) => this.networkVolumes.has(one.source));
+      const labels = isShared && { ...spec.labels, [taskLabels.networkVolumes]: "true" };
       const id = `container-${++this.created}`;
       if (mounts.length > 0) this.mounts.set(spec.id, mounts);
       this.held.set(id, {
         id,
-        spec,
+        spec: labels ? { ...spec, labels } : spec,
         state: "created",
         exitCode: undefined,
         oomKilled: false,

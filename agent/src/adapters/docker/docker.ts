@@ -6,6 +6,7 @@ import { cpuMsOf, type EngineStats } from "./tasks/usage";
 import type Docker from "dockerode";
 import type { ContainerInfo, ContainerInspectInfo } from "dockerode";
 import type { LogDriver } from "../../model/node/log-driver";
+import { folderRefusalOfTask } from "../../model/task/image-folders";
 import { artifactId, artifactName } from "../../model/task/provision";
 import type { Artifact } from "../../model/task/provision";
 import type { TaskSpec } from "../../model/task/task";
@@ -22,6 +23,7 @@ import type {
   PulledImage,
   Stock,
 } from "../../ports/containers";
+import type { FoldersAnswer, ImageFolders } from "../../ports/image-folders";
 import type { OpenClusterBlob } from "../../ports/images";
 import type { Log } from "../../ports/log";
 import { ArtifactFiles } from "./artifacts/artifact-files";
@@ -38,7 +40,7 @@ import { followEvents } from "./engine/event-stream";
 import { foundContainer, isRunning } from "./found-container";
 import { Gpus } from "./gpus";
 import { Images } from "./images/images";
-import { ensureNamedVolumes } from "./volumes/named-volumes";
+import { ensureNamedVolumes, labelledByVolumes } from "./volumes/named-volumes";
 import { kernelOoms } from "./kernel-ooms";
 import { Ooms } from "./ooms";
 import { defaultOpenFiles } from "./open-files";
@@ -83,11 +85,11 @@ const inspectsAtOnce = 8;
 const actions = ["start", "die", "destroy", "oom"];
 const nameRule = /^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,199}$/;
 
-export function connectDocker(options: DockerOptions): Containers {
+export function connectDocker(options: DockerOptions): Containers & ImageFolders {
   return new DockerContainers(options);
 }
 
-class DockerContainers implements Containers {
+class DockerContainers implements Containers, ImageFolders {
   private readonly docker: Docker;
   private readonly deadlineMs: number;
   private readonly execs: ExecRunner;
@@ -157,6 +159,10 @@ class DockerContainers implements Containers {
     return this.images.ensure(want, told);
   }
 
+  foldersOf(want: ImageWant): Promise<FoldersAnswer> {
+    return this.images.foldersOf(want);
+  }
+
   async ensureArtifacts(
     artifacts: readonly Artifact[],
     told: (progress: string) => void = () => undefined,
@@ -174,6 +180,9 @@ class DockerContainers implements Containers {
         "refused",
         `task id '${spec.id}' is no name for a container: 1 to 200 of A-Z, a-z, 0-9, '_', '.', '-', not starting with one of the last three`,
       );
+    const refusal =
+      spec.folderCheck && folderRefusalOfTask(await this.images.declaredBy(spec.image), spec);
+    if (refusal !== undefined) throw new ContainerError("refused", refusal);
     await ensureNamedVolumes(spec, this.engine, this.options);
     const all = [...mounts, ...(await this.volumes.mountsOf(spec))];
     const artifacts = await this.artifacts.mountsOf(spec);
@@ -340,7 +349,9 @@ class DockerContainers implements Containers {
     this.files.saw(info);
     this.sandboxes.saw(info);
     const found = this.read(info);
-    return found && { ...found, spec: await this.images.labelled(found.spec, info.Image) };
+    if (!found) return undefined;
+    const spec = await this.images.labelled(found.spec, info.Image);
+    return { ...found, spec: await labelledByVolumes(spec, this.engine) };
   }
 
   private read(info: ContainerInspectInfo): FoundContainer | undefined {

@@ -18,6 +18,7 @@ import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import type { Steps } from "../../ports/slices";
 import type { ImageUse, ImageUsers } from "../../ports/images";
+import type { AskFolders } from "../../ports/image-folders";
 import type { AskSelfTest } from "../../ports/self-test";
 import type { AskMember } from "../../ports/volumes";
 import type { Step, StepState } from "../kit/step";
@@ -25,6 +26,7 @@ import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./versions/canary-watch";
 import { CrashRecords } from "./versions/crash-records";
 import { earlierImages, useOf } from "./versions/earlier-images";
+import { FolderChecks } from "./requests/folder-checks";
 import { FormerVersions } from "./requests/former-versions";
 import type { Request } from "./requests/request";
 import { SelfTests } from "./requests/self-tests";
@@ -32,6 +34,7 @@ import { wantsOf } from "./placement/room-wants";
 import type { MasterKnown } from "./state/sight";
 import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
+import { HomeRecords } from "./versions/home-records";
 import { HostVariable } from "./versions/host-variable";
 import { type Change, History } from "./versions/history";
 import { MemberStops } from "./requests/member-stops";
@@ -82,6 +85,7 @@ interface ServicesWorld {
   readonly catalog?: Pick<Catalog, "revokeKeys">;
   readonly askMember?: AskMember;
   readonly askSelfTest?: AskSelfTest | undefined;
+  readonly askFolders?: AskFolders | undefined;
   readonly certificates?: {
     /** The definition with the secrets of its certificate. Throws ControlError. */
     equip(spec: ServiceSpec): Promise<ServiceSpec>;
@@ -121,6 +125,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly history: History;
   private readonly formers: FormerVersions;
   private readonly selfTests: SelfTests | undefined;
+  private readonly folders: FolderChecks | undefined;
+  private readonly homes: HomeRecords;
   private readonly specs: SpecWriter;
   private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
@@ -137,7 +143,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     private readonly host: FrameworkHost,
     private readonly world: ServicesWorld = {},
   ) {
-    const { askMember: ask = withoutMembers, askSelfTest } = world;
+    const { askMember: ask = withoutMembers, askSelfTest, askFolders } = world;
+    this.homes = new HomeRecords(host, (names) => {
+      for (const name of names) this.tell((at) => this.scheduler.decideAgain(at, name));
+    });
     this.scheduler = new ServicesScheduler(host.random, {
       versions: {
         isGood: (spec) => this.versions.isGood(spec),
@@ -145,7 +154,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         hadAll: (spec) => this.versions.hadAll(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
-      master: masterKnown(host, askSelfTest !== undefined),
+      master: masterKnown(host, world, this.homes),
       facts: world.facts,
     });
     const { scheduler } = this;
@@ -160,6 +169,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       askSelfTest &&
       new SelfTests(host, askSelfTest, (...tested) =>
         this.tell((at) => scheduler.noteSelfTest(...tested, at)),
+      );
+    this.folders =
+      askFolders &&
+      new FolderChecks(host, askFolders, (spec, folders) =>
+        this.tell((at) => scheduler.answer(spec, { folders }, at)),
       );
     this.specs = new SpecWriter(host);
     this.hostVariable = new HostVariable(host, this.history, this.specs);
@@ -382,6 +396,12 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       case "former-version":
         if (this.mayHaveFormer(request.spec)) this.formers.begin(request.spec);
         break;
+      case "folders":
+        this.folders?.begin(request.spec, request.node);
+        break;
+      case "homes":
+        this.homes.note(request.name, request.nodes);
+        break;
       case "self-test":
         this.selfTests?.begin(request.instance, request.version);
         break;
@@ -597,6 +617,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.versions.forget(name);
     this.history.forget(name);
     this.crashes.forget(name);
+    this.homes.forget(name);
   }
 
   private list(): ServiceView[] {
@@ -696,9 +717,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 }
 
-function masterKnown(host: FrameworkHost, hasSelfTests: boolean): MasterKnown {
+function masterKnown(host: FrameworkHost, world: ServicesWorld, homes: HomeRecords): MasterKnown {
   return {
-    hasSelfTests,
+    hasSelfTests: world.askSelfTest !== undefined,
+    asksFolders: world.askFolders !== undefined,
+    homes,
     supply: () => host.supply(),
     declaredSupply: (name) => host.pool?.declaredSupply(name) ?? host.supply(),
     isRoomComing: (sight) => wantsOf(sight).some((want) => host.pool?.isRoomComing(want)),

@@ -9,6 +9,7 @@ import { consolePart } from "./console";
 import { consulPart } from "./consul";
 import { type EncryptionPart, encryptionPart } from "./encryption";
 import { historyPart } from "./history";
+import { imageFoldersPart } from "./image-folders";
 import { imagesPart } from "./images";
 import { jobOutputPart } from "./job-output";
 import { type LinksPart, linksPart } from "./links";
@@ -48,6 +49,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
     beforeRemoval: logs.beforeRemoval,
   });
   const volumes = volumesPart(context, containers, images.open);
+  const folders = imageFoldersPart(context, containers);
   const backups = new NodeBackups(context, images);
   const selfTest = new NodeSelfTest(context, consul.managed, encryption.core, {
     network: network.core,
@@ -61,6 +63,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       // It comes first, because a volume on Ceph sends data as soon as it is mounted.
       encryption,
       images,
+      folders,
       volumes,
       jobOutputPart(context, containers),
       history,
@@ -95,6 +98,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       orderVolume: volumes.orderVolume,
       importCalls: volumes.importCalls,
       askMember: volumes.askMember,
+      askFolders: folders.ask,
       recentCounts: history.recentCounts,
       askSelfTest: (node) => selfTest.askNode(node),
     },

@@ -1,9 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type Docker from "dockerode";
 import { localName, ownImage, shortName } from "../../../model/image/reference";
 import { Semaphore } from "../../../model/semaphore";
 import type { ImageBuild, TaskSpec } from "../../../model/task/task";
 import { taskLabels } from "../../../model/task/task-labels";
 import { ContainerError, type ImageWant } from "../../../ports/containers";
+import type { FoldersAnswer } from "../../../ports/image-folders";
 import type { OpenClusterBlob } from "../../../ports/images";
 import type { Log } from "../../../ports/log";
 import { DeadlineExceeded } from "../engine/deadline";
@@ -23,6 +25,9 @@ const looksAtOnce = 16;
 /** Each waiting task reports its progress to the master. */
 const usuallyToldEveryMs = 5000;
 
+/** Less than the deadline of a call between agents. */
+const foldersWithinMs = 5000;
+
 /** The most digests that are remembered. */
 const digestsKept = 1000;
 
@@ -37,7 +42,7 @@ interface ImagesOptions {
 
 /** The fields of an image that are read from the engine's answer. */
 interface SeenImage extends BuildFacts {
-  readonly Config?: ImageProgram | undefined;
+  readonly Config?: (ImageProgram & { readonly Volumes?: object | null }) | undefined;
 }
 
 /** A pull in progress, and the tasks that wait for it. */
@@ -56,6 +61,8 @@ export class Images {
   private readonly seen = new Map<string, SeenImage>();
   /** The digests of containers' images, by `ID NAME`. undefined: the image has none. */
   private readonly digests = new Map<string, string | undefined>();
+  /** The ids of images that were pulled for `foldersOf`, by name, until a task needs them. */
+  private readonly unclaimed = new Map<string, string>();
   private readonly pulling = new Semaphore(pullsAtOnce);
   private readonly looking = new Semaphore(looksAtOnce);
   private readonly toldEveryMs: number;
@@ -73,6 +80,29 @@ export class Images {
    * missing, or with `always`. Returns the id of a new image.
    */
   async ensure(want: ImageWant, told: Told = () => undefined): Promise<string | undefined> {
+    const id = (await this.makePresent(want, told)) ?? this.unclaimed.get(want.image);
+    this.unclaimed.delete(want.image);
+    return id;
+  }
+
+  /** As `ImageFolders.foldersOf`. The next task of the image reports the pull, so that the node removes it later. */
+  async foldersOf(want: ImageWant): Promise<FoldersAnswer> {
+    let pulling = "";
+    const folders = this.makePresent(want, (said) => (pulling = said)).then(async (id) => {
+      if (id !== undefined) this.unclaimed.set(want.image, id);
+      return { folders: await this.declaredBy(want.image) };
+    });
+    const late = sleep(foldersWithinMs, undefined, { ref: false }).then(() => ({ pulling }));
+    return Promise.race([folders, late]);
+  }
+
+  /** The paths that an image on this node declares by `VOLUME`. */
+  async declaredBy(image: string): Promise<string[]> {
+    const found = this.seen.get(image) ?? (await this.inspect(image));
+    return Object.keys(found?.Config?.Volumes ?? {});
+  }
+
+  private async makePresent(want: ImageWant, told: Told): Promise<string | undefined> {
     const { image, build } = want;
     if (ownImage(image)) return this.ensureNamed({ image, always: false }, told);
     if (!build) return this.ensureNamed(want, told);

@@ -1,4 +1,6 @@
+import { writesDockerVolume } from "../../../model/task/image-folders";
 import type { TaskSpec } from "../../../model/task/task";
+import { taskLabels } from "../../../model/task/task-labels";
 import { type MountingContainer, noDockerVolume } from "../../../lib/archive/import-source";
 import { ContainerError } from "../../../ports/containers";
 import { fine } from "../engine/docker-fault";
@@ -35,6 +37,24 @@ export async function ensureNamedVolumes(
         `hand, create it with the cluster's label (\`docker volume create --label ${label.cluster}=${cluster} ${name}\`)`,
     );
   }
+}
+
+/** Tells the scheduler of an instance that other nodes reach the same data in its Docker volumes. */
+export async function labelledByVolumes(task: TaskSpec, engine: EngineCalls): Promise<TaskSpec> {
+  if (!(taskLabels.service in task.labels) || !writesDockerVolume(task)) return task;
+  for (const { source, readOnly } of task.container?.volumes ?? []) {
+    if (readOnly || !isVolumeName(source)) continue;
+    const found = (await engine.call(`inspecting volume ${source}`, (signal) =>
+      engine.dial(`/volumes/${source}`, signal).catch(fine(404)),
+    )) as NamedVolume | undefined;
+    if (!found || !isOnNetwork(found)) return task;
+  }
+  return { ...task, labels: { ...task.labels, [taskLabels.networkVolumes]: "true" } };
+}
+
+/** Docker's own driver mounts network file systems too, and plugins exist to share volumes. */
+function isOnNetwork({ Driver, Options }: NamedVolume): boolean {
+  return Driver !== "local" || /^(nfs4?|cifs|smb3|ceph|glusterfs)$/.test(Options?.["type"] ?? "");
 }
 
 /** The folder of one of the cluster's Docker volumes. undefined: the node has no such volume. */
@@ -81,6 +101,6 @@ type Place = Readonly<Record<"socket" | "cluster" | "node", string>>;
 interface NamedVolume {
   readonly Driver: string;
   readonly Mountpoint: string;
-  readonly Options: object | null;
+  readonly Options: Readonly<Record<string, string>> | null;
   readonly Labels: Readonly<Record<string, string>> | null;
 }

@@ -17,6 +17,7 @@ import { launched } from "../state/instance";
 import type { SchedulerState } from "../state/scheduler-state";
 import type { Service, ServiceState } from "../state/service-state";
 import { type Sight, sightOf } from "../state/sight";
+import { isUntried } from "../versions/untried";
 import { taskBuilder } from "./task";
 import { launchTerms } from "./terms";
 
@@ -183,11 +184,15 @@ class Launcher {
   private launcherOf({ service, member }: Launch): LaunchNext {
     const { state, pass, at } = this;
     const build = taskBuilder(service);
+    const folderCheck = isUntried(sightOf(state, service, at)) && {
+      scratch: service.spec.scratch ?? [],
+    };
     return (placing) => {
       const placement = placing.next();
       if (placement.kind === "refused") return placement.refusals;
       const { room, ports, nextPort } = placement;
       const task = build(room, ports, state.random.hex(4));
+      if (folderCheck) Object.assign(task, { folderCheck });
       const spec = pass.launch(room, member ? asMember(task, member) : task);
       placing.fill(taskResources(spec));
       room.nextPort = nextPort;

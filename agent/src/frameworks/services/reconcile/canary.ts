@@ -3,6 +3,7 @@ import { holdFor } from "../state/hold";
 import type { Instance } from "../state/instance";
 import { wantedOf } from "../state/service-state";
 import type { Sight } from "../state/sight";
+import { homesOf } from "./homes";
 import { nodesFor } from "./nodes-for";
 
 type Seen = Omit<Sight, "at">;
@@ -16,7 +17,7 @@ export function canaryOf(sight: Seen): number | undefined {
   const { spec, version } = service;
   const { name, update, exclusive, volumes } = spec;
   if (update?.canary === undefined || exclusive || volumes) return undefined;
-  if (cluster.versions.isPromoted(name, version)) return undefined;
+  if (cluster.versions.isPromoted(name, version) || homesOf(sight).length > 0) return undefined;
   const isOld = (one: Instance): boolean => one.version !== version && counts.isAlive(one);
   const hasOld = [...counts.instances.values()].some(isOld);
   // The last old instance may have crashed, and its replacement has not been launched yet.

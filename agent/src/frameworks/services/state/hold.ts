@@ -11,9 +11,11 @@ export interface Hold {
     | "job"
     | "dependencies"
     | "promotion"
+    | "folders"
     | "self-test"
     | "back-off"
     | "drain"
+    | "homes"
     | "room-coming";
   readonly blocks: readonly Blocked[];
   /** The modes choose other instances than these to kill. For a hold that does not block all kills. */
@@ -45,6 +47,10 @@ export type HoldRequest =
   | { readonly kind: "job"; readonly spec: ServiceSpec; readonly version: string }
   /** Read the good definition that this one replaces. */
   | { readonly kind: "former-version"; readonly spec: ServiceSpec }
+  /** Have the node look at the image of this definition, and tell whether a folder would be lost. */
+  | { readonly kind: "folders"; readonly spec: ServiceSpec; readonly node: string }
+  /** Remember these homes of the service. */
+  | { readonly kind: "homes"; readonly name: string; readonly nodes: readonly string[] }
   /** Have the instance's node test its machine for the update to this version. */
   | { readonly kind: "self-test"; readonly instance: Instance; readonly version: string };
 

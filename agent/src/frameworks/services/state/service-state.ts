@@ -41,11 +41,18 @@ export interface ServiceState {
   readonly takenBack: number;
 }
 
-/** The master's answers to the requests `job` and `former-version`. */
+/** The master's answers to the requests `job`, `former-version` and `folders`. */
 export interface Answers {
   /** A success is final until somebody deploys the service again. */
   readonly job?: StepState;
   readonly former?: ServiceSpec | undefined;
+  readonly folders?: FoldersState;
+}
+
+export interface FoldersState {
+  readonly state: "pulling" | "accepted" | "refused";
+  /** How far the pull is, or why the image is refused. */
+  readonly message?: string | undefined;
 }
 
 interface Progress {
@@ -58,6 +65,8 @@ interface Progress {
 }
 
 const noAnswers: Answers = {};
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export class Service implements ServiceState {
   readonly version: string;
@@ -103,10 +112,12 @@ export class Service implements ServiceState {
 
   /** Returns whether the answers are news. */
   noteAnswers(answers: Answers): boolean {
-    const { job, former } = this.answers;
+    const { job, former, folders } = this.answers;
     const after = { ...this.answers, ...answers };
     this.answers = after;
-    return after.former !== former || JSON.stringify(after.job) !== JSON.stringify(job);
+    // A pull that has come further is progress.
+    if (!isSame(after.folders, folders)) this.progress = undefined;
+    return after.former !== former || !isSame([after.job, after.folders], [job, folders]);
   }
 
   noteProgress(ready: number, waits: boolean, nowMs: number): void {

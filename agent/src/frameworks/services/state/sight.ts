@@ -60,10 +60,20 @@ export const noVersions: VersionsKnown = {
   hadAll: () => false,
 };
 
+/** The nodes that have the Docker volumes of each service (see `reconcile/homes.ts`). */
+export interface HomesKnown {
+  /** false: earlier masters may have known further ones. */
+  readonly areRead: boolean;
+  of(service: string): readonly string[];
+}
+
 /** The master answers these questions about nodes and their room, which offers cannot. */
 export interface MasterKnown {
   /** Whether the master answers the request `self-test`. */
   readonly hasSelfTests: boolean;
+  /** Whether the master answers the request `folders`. */
+  readonly asksFolders: boolean;
+  readonly homes: HomesKnown;
   supply(): Supply;
   /** The supply if all tasks that yield, or are above a `min`, gave way to this service. */
   declaredSupply(service: string): Supply;

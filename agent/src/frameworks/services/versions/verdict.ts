@@ -1,4 +1,4 @@
-import { stalledMsOf, watchMsOf } from "../../../model/rollout";
+import { stalledMsOf, stalledSentence, watchMsOf } from "../../../model/rollout";
 import type { ServiceSpec } from "../../../model/service";
 import type { ImageBuild } from "../../../model/task/task";
 import type { Instant } from "../../../ports/framework";
@@ -82,6 +82,8 @@ function judgeUnfinished(judged: Judged, at: Instant): Verdict {
   const job = holdFor(holds, "job")?.job;
   if (job?.state === "failed")
     return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${job.message}` };
+  const refusal = holdFor(holds, "folders")?.explain?.().problem;
+  if (refusal !== undefined) return { kind: "bad", why: refusal };
   if (isBlocked(holds, "new-version")) return { kind: "open", againMs: Infinity };
   // Instances that end together once may have had a common cause outside of them.
   const failed = failures.backoff.rounds >= 2 && judgeFailures(service);
@@ -101,8 +103,6 @@ function judgeWait({ service, standing }: Judged, sinceMs: number, { nowMs }: In
   const isUnplaced = lacksRoom(service) && standing.shortage === undefined;
   const mostMs = isUnplaced ? unplacedMostMs : stalledMsOf(service.spec);
   if (sinceMs + mostMs > nowMs) return { kind: "open", againMs: sinceMs + mostMs };
-  const why = isUnplaced
-    ? "no node takes its next instance"
-    : `no further instance became healthy within ${Math.round(mostMs / 60_000)} min`;
+  const why = isUnplaced ? "no node takes its next instance" : stalledSentence(service.spec);
   return { kind: "bad", why };
 }

@@ -3,27 +3,36 @@ import { isReady } from "../../../kit/known-task";
 import type { Hold } from "../../state/hold";
 import type { Instance } from "../../state/instance";
 import type { Sight } from "../../state/sight";
+import { homesOf } from "../homes";
 
 const checkMs = 1000;
+
+/** Whether an old instance may have to end before its successor starts. */
+export function stopsFirst(sight: Sight): boolean {
+  const { spec, search } = sight.service;
+  const kinds = [spec.exclusive, spec.volumes, spec.yields, search.unplaced];
+  return kinds.some(Boolean) || homesOf(sight).length > 0;
+}
 
 /**
  * An update does not stop a ready instance on a node that could not run its successor. A node tests
  * its machine only every few seconds. So if the old instance must end first, its node tests once more.
  */
-export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefined {
-  const { spec, version, search } = service;
+export function selfTest(sight: Sight): Hold | undefined {
+  const { service, counts, cluster, at } = sight;
+  const { spec, version } = service;
   const { facts, draining } = cluster.nodes;
   if (counts.alive === counts.good || wantsNone(spec)) return undefined;
   const alive = [...counts.instances.values()].filter((one) => counts.isAlive(one));
   const isBroken = ({ node }: Instance): boolean => facts.isUnfit(node, spec);
-  const stopsFirst = [spec.exclusive, spec.volumes, spec.yields, search.unplaced].some(Boolean);
+  const endsFirst = stopsFirst(sight);
   // A successor that is ready on a sound node is proof enough.
-  if (!stopsFirst && !alive.some((one) => one.version === version && isBroken(one)))
+  if (!endsFirst && !alive.some((one) => one.version === version && isBroken(one)))
     return undefined;
   const old = alive.filter(
     (one) => one.version !== version && isReady(one) && !draining.has(one.node),
   );
-  const mustTest = stopsFirst && cluster.master?.hasSelfTests === true;
+  const mustTest = endsFirst && cluster.master?.hasSelfTests === true;
   const broken = old.filter(isBroken);
   const untested = old.filter((one) => mustTest && one.testedFor !== version && !isBroken(one));
   const [first] = broken;
@@ -39,7 +48,7 @@ export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefi
   };
 }
 
-function wantsNone({ instances, everywhere, scale }: ServiceSpec): boolean {
+export function wantsNone({ instances, everywhere, scale }: ServiceSpec): boolean {
   return instances === 0 && !everywhere && !scale;
 }
 

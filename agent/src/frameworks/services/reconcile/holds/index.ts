@@ -11,6 +11,8 @@ import { backOff } from "./back-off";
 import { dependencies, job } from "./before-update";
 import { selfTest } from "./broken-nodes";
 import { drain } from "./drained-instance";
+import { drainedHome, homes } from "./homes";
+import { imageFolders } from "./image-folders";
 import { promotion } from "./promotion";
 import { roomComing } from "./room-coming";
 import { oldCopy, unreadable } from "./unsure-definition";
@@ -29,9 +31,12 @@ const rules: readonly Rule[] = [
   { holdOf: job, onOffers: true },
   { holdOf: dependencies, onOffers: true },
   { holdOf: promotion },
+  { holdOf: imageFolders },
   { holdOf: selfTest },
   { holdOf: backOff, onOffers: true },
+  { holdOf: drainedHome },
   { holdOf: drain },
+  { holdOf: homes },
   { holdOf: roomComing },
 ];
 
