@@ -20,65 +20,6 @@ function resources(stack: TerraformStack, type: string): Record<string, unknown>
 
 const three = [Host.local(), Host.local(), Host.local()];
 
-describe("a cluster's encryption", () => {
-  const allow = ["10.1.0.0/16"];
-  it.each([
-    [{ encryption: false }, [undefined, undefined]],
-    [{ encryption: true }, [{}, {}]],
-    [
-      { encryption: { mtu: 1300 }, trustedNetwork: true, firewall: { allow } },
-      [{ mtu: 1300 }, { allow }],
-    ],
-  ])("with %j gives every node the encryption and firewall %j", (props, expected) => {
-    const stack = newStack();
-    new Cluster(stack, "prod", { voters: 1, ...props }).addNodes("node", three);
-    const found = resources(stack, "covey_node").map((one) => [one["encryption"], one["firewall"]]);
-    expect(found).toEqual([expected, expected, expected]);
-  });
-
-  it.each([
-    [{ firewall: false }, "remove 'firewall: false'"],
-    [{ trustedNetwork: true }, "firewall: { allow:"],
-  ])("is refused with %j", (props, wayOut) => {
-    expect(
-      () => new Cluster(newStack(), "prod", { voters: 1, encryption: true, ...props }),
-    ).toThrow(wayOut);
-  });
-});
-
-describe("a cluster's firewall", () => {
-  it.each([
-    [undefined, undefined],
-    [false, undefined],
-    [true, {}],
-    [{ allow: [] }, {}],
-    [{ allow: ["10.1.0.0/16"] }, { allow: ["10.1.0.0/16"] }],
-  ])("of %j is %j on every node", (firewall, expected) => {
-    const stack = newStack();
-    const props = { voters: 1, ...(firewall !== undefined && { firewall }) };
-    new Cluster(stack, "prod", props).addNodes("node", three);
-    const found = resources(stack, "covey_node").map((node) => node["firewall"]);
-    expect(found).toEqual([expected, expected, expected]);
-  });
-});
-
-describe("a system without passwords", () => {
-  const requiring = (props: object) => () => {
-    new Cluster(newStack(), "prod", { voters: 1, ...props }).requireFirewall("HDFS 'data'");
-  };
-
-  it.each([{}, { firewall: false }, { trustedNetwork: false }])("is refused with %j", (props) => {
-    expect(requiring(props)).toThrow(/HDFS 'data' has no passwords.*'firewall: true'.*'prod'/);
-  });
-
-  it.each([{ firewall: true }, { firewall: { allow: [] } }, { trustedNetwork: true }])(
-    "runs with %j",
-    (props) => {
-      expect(requiring(props)).not.toThrow();
-    },
-  );
-});
-
 describe("a cluster", () => {
   it("makes the first nodes it is given its voters, however late they come", () => {
     const stack = newStack();

@@ -5,17 +5,17 @@ import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
-import { given } from "./given";
 import type { Host } from "./host";
-import { checked, isLate, listOf } from "./late";
+import { checked, isLate } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Ground } from "./members/ground";
 import { amountUnits, logsUnits, Node } from "./node";
-import type { Encryption, Firewall, Logs, Network, NodeOptions, NodeProps } from "./node";
+import type { Encryption, Firewall, Logs, Network, NodeOptions } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
+import { type Protection, protectionOf, serversHave } from "./protection";
 import { Role } from "./role";
 import type { RoleProps } from "./role";
 import { Ceph } from "./systems/ceph/ceph";
@@ -56,7 +56,7 @@ export interface ClusterProps {
   /**
    * The distance between the nodes: on one machine, in one site, or in several. With more distance,
    * the cluster waits longer before it declares a silent node dead.
-   * @default "local"
+   * @default "lan" with `Host.ssh`, else "local"
    */
   readonly mesh?: "local" | "lan" | "wan";
   /**
@@ -83,33 +83,35 @@ export interface ClusterProps {
   readonly consul?: ExternalConsul;
   /**
    * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load
-   * balancers and `public` ports stay open. Each node needs root and the program `nft`.
-   * @default true with `encryption`, else false
+   * balancers and `public` ports stay open. Each node needs `Host.ssh` and root. `false` also
+   * switches `encryption` and `network` off.
+   * @default true with `Host.ssh`, unless `trustedNetwork`
    */
   readonly firewall?: boolean | Firewall;
   /**
-   * Sends the traffic between nodes through WireGuard, and switches `firewall` on. Each node needs
-   * a machine of its own (`Host.ssh`), root, and WireGuard's tools, which `prepare` installs. UDP
-   * port 7443 must be open between the nodes.
-   * @default false
+   * Sends the traffic between nodes through WireGuard. Each node needs a machine of its own, and UDP
+   * port 7443 must be open between the nodes. `false` also switches `network` off.
+   * @default true with `firewall`, unless `trustedNetwork`
    */
   readonly encryption?: boolean | Encryption;
   /**
    * Gives each container of services and jobs an address of its own, so that links carry every
-   * port. With `isolation`, it reaches only what it links to. It needs `encryption`.
-   * @default false: links carry the declared ports, and every container reaches all others
+   * port. With `isolation`, it reaches only what it links to. Without the network, links carry
+   * the declared ports.
+   * @default true with `encryption`
    */
   readonly network?: boolean | Network;
   /**
-   * Prepares each machine that is reached by `Host.ssh`: installs Docker, nftables and rsync if they
-   * are missing, and opens an active ufw or firewalld for the cluster and its listeners. It needs
-   * root, and never upgrades or restarts a running Docker.
-   * @default false: the plan names what is missing
+   * Prepares each machine that is reached by `Host.ssh`: installs Docker, nftables, rsync and
+   * WireGuard if they are missing, and opens an active ufw or firewalld for the cluster and its
+   * listeners. It never upgrades or restarts a running Docker. With `false`, the plan names what
+   * is missing.
+   * @default true for a login as root or with `sudo`
    */
   readonly prepare?: boolean | Late;
   /**
-   * States that only trusted machines can reach the nodes. Systems without passwords, such as HDFS,
-   * then run without `firewall`.
+   * States that only trusted machines can reach the nodes. The cluster then needs neither
+   * `firewall` nor `encryption`, even for systems without passwords, such as HDFS.
    * @default false
    */
   readonly trustedNetwork?: boolean;
@@ -147,9 +149,9 @@ export class Cluster extends DeployTarget {
   readonly resource: ClusterResource;
   protected readonly ground: Ground = this;
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
-  private readonly firewall: Firewall | undefined;
-  private readonly encryption: Encryption | undefined;
-  private readonly network: Network | undefined;
+  private readonly protection: Protection;
+  /** What `requireFirewall` would say of the first system that has called it. */
+  private exposure: string | undefined;
   private readonly logs: Logs | undefined;
   private readonly prepare: ClusterProps["prepare"];
   private readonly isNetworkTrusted: boolean;
@@ -162,16 +164,15 @@ export class Cluster extends DeployTarget {
     const props = inFull(`cluster '${this.name}'`, written, clusterUnits);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
-    this.encryption = encryptionOf(this.name, props);
-    this.network = networkOf(this.name, props);
-    this.firewall = firewallOf(this.name, props.firewall ?? this.encryption !== undefined);
+    this.protection = protectionOf(this.name, props);
     this.logs = props.logs;
     this.prepare = props.prepare;
     this.isNetworkTrusted = props.trustedNetwork === true;
     const cluster = {
       name: this.name,
       datacenter: this.datacenter,
-      ...(props.mesh !== undefined && { mesh: props.mesh }),
+      // Nodes take the timing of their kind of host, but those of one cluster must agree.
+      mesh: props.mesh ?? Lazy.stringValue({ produce: () => (this.isMixed ? "lan" : undefined) }),
       ...(props.commandImage !== undefined && { commandImage: props.commandImage }),
       ...(props.secretsVersion !== undefined && { secretsVersion: props.secretsVersion }),
       ...(props.consul && { consul: { mode: "external", ...props.consul } }),
@@ -193,6 +194,11 @@ export class Cluster extends DeployTarget {
     return [...this.allNodes];
   }
 
+  /** Whether services and jobs run on the cluster network. It follows the nodes that were added so far. */
+  override get hasNetwork(): boolean {
+    return this.has("network");
+  }
+
   /**
    * Addresses, CA certificate and token of the cluster's API in one sensitive value, for services
    * and other users.
@@ -203,7 +209,8 @@ export class Cluster extends DeployTarget {
 
   /**
    * Adds a machine, on which the deploy installs the agent.
-   * @throws Error if the cluster already has a node of this name or address
+   * @throws Error if the cluster already has a node of this name or address, or needs a firewall
+   * that the host cannot have
    */
   addNode<Text extends string>(
     name: string,
@@ -221,6 +228,7 @@ export class Cluster extends DeployTarget {
         `cluster '${this.name}': nodes '${neighbour.name}' and '${name}' both have the address ${neighbour.address}; each needs its own`,
       );
     const own = inFull(`node '${name}'`, options, nodeUnits);
+    const { without, ...protection } = this.protection;
     const node = new Node(this, idOf("node", name, this.allNodes, name), {
       ...this.defaultsFor(host),
       ...own,
@@ -228,12 +236,14 @@ export class Cluster extends DeployTarget {
       name,
       host,
       joinKey: this.resource.joinKey,
-      ...this.ofAllNodes(),
+      ...protection,
+      ...(host.kind === "ssh" && without && { without: [without] }),
     });
     // A node can join only once the voters have elected a master.
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
       for (const voter of this.allNodes.slice(0, this.voters)) dependOn(node.resource, voter);
     this.allNodes.push(node);
+    this.checkHosts();
     // Alerts end before a destroy removes the first node.
     if (this.notify) dependOn(this.notify, node);
     for (const one of [...this.allRoles, ...this.allFrameworks]) one.dependOn(node);
@@ -285,10 +295,12 @@ export class Cluster extends DeployTarget {
    * @throws Error unless the cluster has `firewall` or `trustedNetwork`
    */
   requireFirewall(title: string, why = "has no passwords"): void {
-    if (this.firewall || this.isNetworkTrusted) return;
-    throw new Error(
-      `${title} ${why}, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
-    );
+    if (this.isNetworkTrusted) return;
+    const wayOut = serversHave(this.protection, "firewall")
+      ? `cluster '${this.name}' has a firewall only on servers, so use Host.ssh`
+      : `remove 'firewall: false' from cluster '${this.name}'`;
+    this.exposure ??= `${title} ${why}, so anybody who reaches a node could use it: ${wayOut}, or set 'trustedNetwork: true' if only trusted machines can reach the nodes`;
+    if (!this.has("firewall")) throw new Error(this.exposure);
   }
 
   /**
@@ -338,18 +350,34 @@ export class Cluster extends DeployTarget {
     return this.accessKey;
   }
 
-  private ofAllNodes(): Pick<NodeProps, "firewall" | "encryption" | "network"> {
-    const { firewall, encryption, network } = this;
-    return {
-      ...(firewall && { firewall }),
-      ...(encryption && { encryption }),
-      ...(network && { network }),
-    };
+  private get isMixed(): boolean {
+    return new Set(this.allNodes.map(({ host }) => host.kind === "ssh")).size > 1;
+  }
+
+  /** A cluster without nodes counts as one of servers. `checkHosts` judges the nodes that follow. */
+  private has(part: "firewall" | "network"): boolean {
+    const areServers = this.allNodes.every(({ host }) => host.kind === "ssh");
+    return part in this.protection || (areServers && serversHave(this.protection, part));
+  }
+
+  private checkHosts(): void {
+    const other = this.allNodes.find(({ host }) => host.kind !== "ssh");
+    if (!other) return;
+    const which = `node '${other.name}' (Host.${other.host.kind})`;
+    if (this.isMixed && serversHave(this.protection, "firewall"))
+      throw new Error(
+        `cluster '${this.name}' has servers, which get a firewall, and ${which}, which cannot have one and would be shut out: reach that machine by Host.ssh too, or set 'firewall: false' on the cluster, which leaves the ports of all nodes open`,
+      );
+    if (this.protection.network && !this.protection.encryption)
+      throw new Error(
+        `cluster '${this.name}' has 'network', whose packets travel through the tunnel between servers, and ${which} has none: use Host.ssh, or remove 'network'`,
+      );
+    if (this.exposure !== undefined && !this.has("firewall")) throw new Error(this.exposure);
   }
 
   private defaultsFor({ kind }: Host): NodeOptions {
-    const { prepare = false } = this;
-    return kind === "ssh" && prepare !== false ? { prepare } : {};
+    const { prepare } = this;
+    return kind === "ssh" && prepare !== undefined ? { prepare } : {};
   }
 
   private nodeAt(address: string): Node | undefined {
@@ -369,44 +397,6 @@ export class Cluster extends DeployTarget {
       `cluster '${this.name}' has ${this.voters} voters but ${this.allNodes.length} nodes: add ${missing} more with addNode. Lower voters only before the first deploy, and keep a dead node in the program until you have its successor`,
     ];
   }
-}
-
-/** Systems ask at synth whether there is a firewall, so only `allow` may be a late value. */
-function firewallOf(cluster: string, firewall: boolean | Firewall): Firewall | undefined {
-  if (isLate(firewall))
-    throw new Error(
-      `cluster '${cluster}': firewall is known only at the deploy, but must be true, false or an object; its 'allow' may be known later`,
-    );
-  if (firewall === false) return undefined;
-  return firewall === true || !firewall.allow ? {} : { allow: listOf(firewall.allow) };
-}
-
-/** It decides whether there is a firewall, so only `mtu` may be a late value. */
-function encryptionOf(cluster: string, props: ClusterProps): Encryption | undefined {
-  const { encryption = false, firewall, trustedNetwork } = props;
-  if (isLate(encryption))
-    throw new Error(
-      `cluster '${cluster}': encryption is known only at the deploy, but must be true, false or an object; its 'mtu' may be known later`,
-    );
-  if (encryption === false) return undefined;
-  if (firewall === false)
-    throw new Error(
-      `cluster '${cluster}' has 'firewall: false', but encryption needs the firewall: remove 'firewall: false' or 'encryption'`,
-    );
-  if (firewall === undefined && trustedNetwork === true)
-    throw new Error(
-      `cluster '${cluster}' has 'trustedNetwork', but encryption needs the firewall, which closes the tasks' ports to trusted machines too: name those that need them, as in 'firewall: { allow: ["10.0.0.0/16"] }', or set 'firewall: true' if none does`,
-    );
-  return encryption === true ? {} : given(encryption, "mtu");
-}
-
-function networkOf(cluster: string, { network, encryption }: ClusterProps): Network | undefined {
-  if (!network) return undefined;
-  if (!encryption)
-    throw new Error(
-      `cluster '${cluster}' has 'network', whose packets travel through the tunnel of 'encryption': set 'encryption: true', or remove 'network'`,
-    );
-  return network === true ? {} : given(network, "range", "isolation");
 }
 
 function checkedVoters(cluster: string, voters: number): number {

@@ -29,10 +29,6 @@ it("lets another stack use the network only if it says so", () => {
   expect([networkIn(false), networkIn(true)]).toEqual([false, true]);
 });
 
-it("refuses a network without encryption", () => {
-  expect(() => synthesized(() => undefined, { network: true })).toThrow("set 'encryption: true'");
-});
-
 it("changes no service or job of Covey's own systems", () => {
   const workloads = (props: Partial<ClusterProps>): unknown => {
     const stack = new TerraformStack(new App(), "stack");
@@ -51,5 +47,5 @@ it("changes no service or job of Covey's own systems", () => {
     const { resource } = JSON.parse(Testing.synth(stack)) as { resource: object };
     return { ...resource, covey_node: undefined };
   };
-  expect(workloads(networked)).toEqual(workloads({ encryption: true }));
+  expect(workloads({})).toEqual(workloads({ network: false }));
 });

@@ -1,6 +1,7 @@
 import { Construct } from "./engine";
 import { Node as NodeResource } from "./generated/node";
 import type {
+  NodeFirewall,
   NodeLogs,
   NodeResources as NodeResourcesConfig,
   NodeResourcesReserved,
@@ -65,6 +66,12 @@ export interface Firewall {
    * @default only the nodes and their containers
    */
   readonly allow?: readonly string[];
+  /**
+   * Switches the firewall of a living cluster on, although outside clients may lose ports that they
+   * use. It has no effect once the firewall is on.
+   * @default false: the plan refuses, and names the ports
+   */
+  readonly closeAnyway?: boolean;
 }
 
 export interface Encryption {
@@ -137,12 +144,14 @@ export interface NodeProps extends NodeOptions {
   readonly host: Host;
   /** Secrets with which the node joins the cluster. */
   readonly joinKey: string;
-  /** The cluster's firewall. @default none */
+  /** The cluster's firewall. @default on with `Host.ssh` */
   readonly firewall?: Firewall;
-  /** The cluster's encryption. @default none */
+  /** The cluster's encryption. @default on with the firewall */
   readonly encryption?: Encryption;
-  /** The cluster's network. @default none */
+  /** The cluster's network. @default on with the encryption */
   readonly network?: Network;
+  /** Those of the three that the cluster does without. @default none */
+  readonly without?: readonly ("firewall" | "encryption" | "network")[];
 }
 
 /** One machine of a cluster. Made by `Cluster.addNode`. */
@@ -172,7 +181,7 @@ export class Node extends Construct {
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
       ...logsConfig(props),
-      ...given(props, "encryption", "network"),
+      ...given(props, "encryption", "network", "without"),
       ...(dataDir === undefined ? {} : { dataDir }),
       ...(dockerSocket === undefined ? {} : { dockerSocket }),
       ...(consulBinary === undefined ? {} : { consulBinary }),
@@ -283,8 +292,13 @@ function logsConfig({ logs: { budget, driver } = {} }: NodeProps): { logs?: Node
   };
 }
 
-function firewallConfig({ firewall }: NodeProps): { firewall?: { allow?: string[] } } {
+function firewallConfig({ firewall }: NodeProps): { firewall?: NodeFirewall } {
   if (!firewall) return {};
   const { allow = [] } = firewall;
-  return { firewall: holdsAny(allow) ? { allow: listOf(allow) } : {} };
+  return {
+    firewall: {
+      ...(holdsAny(allow) && { allow: listOf(allow) }),
+      ...given(firewall, "closeAnyway"),
+    },
+  };
 }

@@ -13,12 +13,7 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
 const image = (name: string): string => `${lab.registry}/${name}`;
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
-  voters: 5,
-  mesh: "lan",
-  // HDFS has no passwords. Strangers reach only SSH, the API and the load balancer's listeners.
-  firewall: true,
-});
+const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", { voters: 5 });
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );

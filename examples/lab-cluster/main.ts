@@ -6,6 +6,8 @@ import type { Construct } from "constructs";
 
 /** The file that `npm run lab -- up` writes: the hosts, their SSH key, and their registry. */
 interface Lab {
+  /** The first three numbers of the lab's addresses. */
+  readonly network: string;
   readonly keyFile: string;
   readonly registry: string;
   readonly hosts: readonly { readonly address: string; readonly hostKey: string }[];
@@ -18,14 +20,14 @@ const lab = JSON.parse(readFileSync(file, "utf8")) as Lab;
 class LabCluster extends TerraformStack {
   constructor(scope: Construct, id: string) {
     super(scope, id);
-    const allowed = process.env["LAB_ALLOW"];
+    const without = process.env["LAB_WITHOUT"] as "firewall" | "encryption" | "network" | undefined;
     const isolation = process.env["LAB_ISOLATION"] as "off" | "report" | "enforce" | undefined;
     const cluster = new Cluster(this, "lab", {
       voters: 3,
-      mesh: "lan",
-      ...(allowed !== undefined && { firewall: { allow: [allowed] } }),
-      ...(process.env["LAB_ENCRYPTION"] !== undefined && { encryption: true }),
-      ...(isolation && { encryption: true, network: { isolation } }),
+      // This machine asks DNS and the instances directly, which no stranger can.
+      firewall: { allow: [`${lab.network}.254`] },
+      ...(isolation && { network: { isolation } }),
+      ...(without && { [without]: false }),
     });
     const hosts = lab.hosts.map(({ address, hostKey }) =>
       Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),

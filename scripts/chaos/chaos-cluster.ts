@@ -23,6 +23,8 @@ interface Access {
   readonly voters: readonly string[];
 }
 
+const firstLeftOut = { none: "firewall", firewall: "encryption", encryption: "network" };
+
 /** The example's cluster on a lab, with access to its agents. */
 export class ChaosCluster {
   readonly lab: Lab;
@@ -56,9 +58,9 @@ export class ChaosCluster {
     rmSync(this.#project, { recursive: true, force: true });
     mkdirSync(this.#project, { recursive: true });
     await synthesizeExample(this.#project, this.lab.folder, webInstances, {
-      ...(this.protection !== "none" && { LAB_ALLOW: this.lab.plan.machine }),
-      ...(this.protection === "encryption" && { LAB_ENCRYPTION: "1" }),
-      ...(this.isolation && { LAB_ISOLATION: this.isolation }),
+      ...(this.isolation
+        ? { LAB_ISOLATION: this.isolation }
+        : { LAB_WITHOUT: firstLeftOut[this.protection] }),
     });
     await terraform(this.#project, signal, "init");
     await terraform(this.#project, signal, "apply", "-auto-approve");

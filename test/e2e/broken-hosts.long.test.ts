@@ -14,7 +14,8 @@ import { expectDone } from "./terraform-project";
 jest.setTimeout(400_000);
 
 const webPort = 31_900;
-const cluster = new LabCluster({ voters: 1, firewall: true });
+// `prepare` would mend the hosts that the test breaks.
+const cluster = new LabCluster({ voters: 1, isStranger: true, encryption: false, prepare: false });
 const host = (name = "h2") => cluster.lab.host(name);
 const sh = (script: string) => host().shell(script);
 const patience = { deadlineMs: 150_000, everyMs: 2000 };

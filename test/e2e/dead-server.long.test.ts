@@ -13,7 +13,7 @@ import { expectDone, type Outcome } from "./terraform-project";
 jest.setTimeout(900_000);
 
 const patience = { deadlineMs: 240_000, everyMs: 1000 };
-const place = new LabCluster({ voters: 1, encryption: true });
+const place = new LabCluster({ voters: 1, isStranger: true });
 let restic: string;
 
 /** What the program says. The hosts are by the names of their nodes. */

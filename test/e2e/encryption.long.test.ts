@@ -12,7 +12,7 @@ import { expectDone } from "./terraform-project";
 
 jest.setTimeout(600_000);
 
-const site = new Site({ firewall: true });
+const site = new Site({ isStranger: true, encryption: false, network: false });
 let wire: Capture;
 
 const traces =
@@ -74,7 +74,7 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
     beforeEach(() => void process.stderr.write(`${expect.getState().currentTestName}\n`));
     afterAll(() => site.down());
 
-    it("is off by default: the switch reads the text of every path", async () => {
+    it("can be off: the switch reads the text of every path", async () => {
       await expectPlain();
       expect((await site.onEach(traces)).join("")).toBe("");
     });

@@ -31,7 +31,7 @@ const ports = {
 const ownPorts = [7441, 7442, 8300, 8301, 8500, 8600, 53];
 const voters = ["h1", "h2", "h3"];
 
-const cluster = new LabCluster({ firewall: true });
+const cluster = new LabCluster();
 const host = (name: string) => cluster.lab.host(name);
 const addressOf = (name: string): string => host(name).address;
 const tableOf = (name: string): string => `inet covey_lab_${name}`;
@@ -78,7 +78,8 @@ const program: Program = (on, { Constraint, Health, Size }) => {
 };
 
 function write(firewall: ClusterProps["firewall"] = true): void {
-  cluster.options = { firewall };
+  // The subject is the firewall alone, also on machines that lack its program.
+  cluster.options = { firewall, encryption: false, prepare: false };
   const others = cluster.lab.hosts.map(({ name }) => name).filter((name) => !nodes.includes(name));
   cluster.write(program, others);
 }

@@ -152,7 +152,7 @@ describeWith("Docker", dockerProbe, "a neighbour that routes through a node", ()
       await host("h1").shell(
         "sysctl -w net.ipv4.conf.all.rp_filter=2 net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.eth0.send_redirects=0",
       );
-      await deploy({});
+      await deploy({ firewall: false });
       all = await ways();
     }, 900_000);
     afterAll(() => cluster.down());
@@ -168,8 +168,8 @@ describeWith("Docker", dockerProbe, "a neighbour that routes through a node", ()
     });
 
     describe.each([
-      { what: "a firewall", options: { firewall: true } },
-      { what: "encryption", options: { encryption: true } },
+      { what: "a firewall", options: { firewall: { closeAnyway: true }, encryption: false } },
+      { what: "encryption", options: { isStranger: true, encryption: true, network: false } },
     ])("with $what", ({ options }) => {
       beforeAll(async () => {
         await deploy(options);

@@ -40,7 +40,6 @@ function describeCluster(stack: TerraformStack): void {
   const cluster = new Cluster(stack, "lab", {
     voters: 1,
     mesh: "wan",
-    encryption: true,
     network: { isolation: "enforce" },
   });
   const { hosts, keyFile: privateKeyFile, registry } = lab.state;
@@ -48,7 +47,7 @@ function describeCluster(stack: TerraformStack): void {
   for (const { name, address, hostKey } of hosts)
     cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), { resources });
   const login = { privateKeyFile: guest.keyFile, knownHostsFile: guest.knownHostsFile, sudo: true };
-  cluster.addNode("guest", Host.ssh(guest.login, login), { resources, prepare: true });
+  cluster.addNode("guest", Host.ssh(guest.login, login), { resources });
   for (const [node, other, image] of [
     ["h1", "guest", `${registry}/${demoImage}`],
     ["guest", "h1", demoImage],

@@ -13,7 +13,9 @@ import { expectDone } from "./terraform-project";
 
 jest.setTimeout(900_000);
 
-const cluster = new LabCluster({ voters: 1 });
+/** Without Covey's own firewall, only that of the machine keeps strangers out. */
+const open = { voters: 1, firewall: false };
+const cluster = new LabCluster({ ...open, prepare: false });
 const host = (name: string) => cluster.lab.host(name);
 const patiently = { deadlineMs: 600_000 };
 const patience = { deadlineMs: 180_000, everyMs: 1000 };
@@ -125,7 +127,7 @@ describeWith(
     });
 
     it("are opened for nodes and containers, and not for strangers", async () => {
-      cluster.options = { voters: 1, prepare: true };
+      cluster.options = open;
       expectDone(await cluster.deploy(program, ["h3"]));
       await whole(["h1", "h2"]);
       for (const name of ["h1", "h2"]) expect(await openToStranger(name)).toEqual([]);
@@ -154,7 +156,11 @@ describeWith(
     });
 
     it("let the cluster network through, with Docker 20.10 after the doctor's advice", async () => {
-      cluster.options = { ...cluster.options, encryption: true, network: { isolation: "enforce" } };
+      cluster.options = {
+        voters: 1,
+        firewall: { closeAnyway: true },
+        network: { isolation: "enforce" },
+      };
       cluster.project.deadlineMs = patiently.deadlineMs;
       // The deploy waits to replace the instances on h2, until that node passes its self-test.
       const deployed = cluster.deploy(program);
@@ -174,7 +180,7 @@ describeWith(
       await everyPortIsReached();
       await on("h2", "firewall-cmd --reload; firewall-cmd --add-port=9999/tcp");
       await everyPortIsReached();
-      cluster.options = { voters: 1, prepare: true };
+      cluster.options = open;
       expectDone(await cluster.deploy(program));
       await whole(all);
     });

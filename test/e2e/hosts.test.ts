@@ -76,7 +76,9 @@ describeWith("sshd and docker", needs, "a cluster with a node on each kind of ho
     // Terraform knows the number of voters only when it plans, and the machine's address only after
     // it has created the machine.
     const voters = new TerraformVariable(stack, "voters-of", { type: "number", default: 3 });
-    const cluster = new Cluster(stack, "hosts", { voters: voters.numberValue });
+    // The server is this machine, whose packet rules and packages no test may change.
+    const untouched = { firewall: false, prepare: false };
+    const cluster = new Cluster(stack, "hosts", { voters: voters.numberValue, ...untouched });
     clusterId = cluster.resource.friendlyUniqueId;
     const resources = { cpus: 1, memory: Size.mebibytes(128) };
     const dataDir = (name: string): string => join(folder, name);

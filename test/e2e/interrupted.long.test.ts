@@ -9,6 +9,7 @@ import {
   SshKeys,
   SshServer,
 } from "../../provider/test/connection/ssh-server";
+import { untouched } from "../../provider/test/connection/untouched";
 import { run } from "../../scripts/command";
 import { processesOf, signalProcess, type ProcessSeen } from "../../scripts/demo/processes";
 import { projectEnvironment } from "../../scripts/project-environment";
@@ -60,7 +61,7 @@ describeWith("sshd", sshdProbe, "an apply that is broken off", () => {
     };
     project.write({
       covey_cluster: { c: place.cluster() },
-      covey_node: { n1: place.node({ local: undefined, ssh }) },
+      covey_node: { n1: place.node({ ...untouched, local: undefined, ssh }) },
       ...(web === undefined ? {} : { covey_service: { web: place.service(web) } }),
     });
   }

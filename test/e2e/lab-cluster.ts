@@ -28,13 +28,15 @@ export interface LabClusterOptions {
   readonly diskMib?: number;
   /** `current`: the hosts run the Docker of Debian's `forky`. @default the machine's */
   readonly docker?: "current" | undefined;
-  /** With a firewall, the machine that runs the test is a stranger. @default none */
+  /** The program has no `firewall` prop, so the machine that runs the test is a stranger. @default false */
+  readonly isStranger?: boolean;
+  /** @default it allows the machine that runs the test, which asks DNS and the tasks' ports */
   readonly firewall?: ClusterProps["firewall"];
-  /** @default none */
+  /** @default the cluster's */
   readonly encryption?: ClusterProps["encryption"];
-  /** @default none */
+  /** @default the cluster's */
   readonly network?: ClusterProps["network"];
-  /** @default false */
+  /** @default the cluster's */
   readonly prepare?: boolean;
   /** @default none */
   readonly backup?: ClusterProps["backup"];
@@ -111,19 +113,19 @@ export class LabCluster {
   }
 
   #clusterProps(): ClusterProps {
-    const { voters = 3, firewall } = this.options;
+    const { voters = 3, isStranger = false, encryption, network, prepare } = this.options;
+    const { firewall = isStranger ? undefined : { allow: [this.lab.plan.machine] } } = this.options;
     return {
       name: "lab",
       ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
       voters,
-      mesh: "lan",
       ...(this.options.backup && { backup: this.options.backup }),
       ...(this.options.notify !== undefined && { notify: this.options.notify }),
       ...(this.options.logs && { logs: this.options.logs }),
-      ...(firewall && { firewall }),
-      ...(this.options.encryption && { encryption: this.options.encryption }),
-      ...(this.options.network && { network: this.options.network }),
-      prepare: this.options.prepare === true,
+      ...(firewall !== undefined && { firewall }),
+      ...(encryption !== undefined && { encryption }),
+      ...(network !== undefined && { network }),
+      ...(prepare !== undefined && { prepare }),
     };
   }
 

@@ -68,7 +68,9 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
   function write(...ends: number[]): void {
     const stack = new TerraformStack(new App(), "late");
     const count = new TerraformVariable(stack, "count-of", { type: "number", default: 3 });
-    const cluster = new Cluster(stack, "shop", { voters: count.numberValue });
+    // The servers are this machine, whose packet rules and packages no test may change.
+    const untouched = { firewall: false, prepare: false };
+    const cluster = new Cluster(stack, "shop", { voters: count.numberValue, ...untouched });
     clusterId = cluster.resource.friendlyUniqueId;
     for (const [index, end] of ends.entries()) {
       const name = `n${index + 1}`;

@@ -12,7 +12,7 @@ import { expectDone } from "./terraform-project";
 
 jest.setTimeout(400_000);
 
-const cluster = new LabCluster({ voters: 1, firewall: true });
+const cluster = new LabCluster({ voters: 1, isStranger: true, encryption: false });
 const patience = { deadlineMs: 90_000, everyMs: 1000 };
 const shell = async (command: string) => (await cluster.lab.host("h2").shell(command)).trim();
 const containerOf = (name: string) => `$(docker ps -q --filter 'name=^covey-${name}\\.')`;

@@ -19,7 +19,7 @@ jest.setTimeout(300_000);
 const farPort = 31_900;
 const digHasNoAnswer = 9;
 const killAgent = `kill -KILL $(${findSupervisors}) $(${findAgents})`;
-const cluster = new LabCluster({ firewall: true });
+const cluster = new LabCluster({ isStranger: true, encryption: false });
 const host = (name: string) => cluster.lab.host(name);
 const patience = { deadlineMs: 90_000, everyMs: 200 };
 

@@ -14,7 +14,7 @@ import { expectDone } from "./terraform-project";
 
 jest.setTimeout(900_000);
 
-const site = new Site({ encryption: true, prepare: true });
+const site = new Site({ isStranger: true, network: false });
 let wire: Capture;
 
 const traces =
@@ -365,9 +365,9 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("is switched off by one deploy, which loses no request and leaves nothing", async () => {
       const before = await site.failures();
-      site.edit(undefined);
+      site.edit(false);
       expect(await planText()).toContain("A service leaves the cluster network");
-      await site.change(undefined);
+      await site.change(false);
       expect((await site.failures()).split("\n").filter((line) => !before.includes(line))).toEqual(
         [],
       );

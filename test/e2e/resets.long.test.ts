@@ -22,7 +22,7 @@ jest.setTimeout(300_000);
 
 const peer = ["python3", "-c", readFileSync(join(__dirname, "resets/peer.py"), "utf8")];
 const killAgent = `kill -KILL $(${findSupervisors}) $(${findAgents})`;
-const cluster = new LabCluster({ firewall: true, voters: 1 });
+const cluster = new LabCluster({ isStranger: true, encryption: false, voters: 1 });
 const host = (name: string) => cluster.lab.host(name);
 const patience = { deadlineMs: 60_000, everyMs: 500 };
 

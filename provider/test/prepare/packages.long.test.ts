@@ -49,6 +49,7 @@ async function deploy({ prepare = true, isNew = true, user = "root" } = {}): Pro
     address: "10.0.0.1",
     docker_socket: "/run/docker.sock",
     ssh: {},
+    firewall: null,
     encryption: null,
     network: null,
     data_dir: "/srv/node",

@@ -226,6 +226,8 @@ resource "covey_node" "n1" {
   cluster       = covey_cluster.this.join_key
   data_dir      = "${data}"
   consul_binary = "${join(binDir, "consul")}"
+  without       = ["firewall"]
+  prepare       = false
   ssh = {
     host             = "127.0.0.1"
     port             = ${server.port}

@@ -20,6 +20,7 @@ import { decodeJoinKey, encodeJoinKey } from "../../src/resources/keys/join-key"
 import { run } from "../../../scripts/command";
 import { useNodeImage } from "../connection/node-image";
 import { sshdProbe, SshKeys, SshServer } from "../connection/ssh-server";
+import { untouched } from "../connection/untouched";
 import { clusterName, Driver, joinKey } from "./driver";
 import type { Model } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
@@ -83,6 +84,7 @@ describeWith(
         ...managed("127.77.9.1"),
         data_dir: join(directory, "n1"),
         runtime: program("runtime", `exec '${process.execPath}' "$@"`),
+        ...untouched,
         ssh: {
           host: "127.0.0.1",
           port: server.port,

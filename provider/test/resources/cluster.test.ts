@@ -71,7 +71,7 @@ describe("a cluster that changes", () => {
     const { planned, requiresReplace } = await terraform.plan({ ...config, mesh: "wan" }, cluster);
     expect(requiresReplace).toEqual([]);
     const keyOf = (of: unknown): string => String((of as Record<string, unknown>)["join_key"]);
-    expect(decodeJoinKey(keyOf(cluster.state)).mesh).toBe("local");
+    expect(decodeJoinKey(keyOf(cluster.state)).mesh).toBeUndefined();
     expect(decodeJoinKey(keyOf(planned)).mesh).toBe("wan");
   });
 

@@ -9,6 +9,7 @@ import { LocalConnection, Machines, nodePaths, removeRemains } from "../../src/c
 import type { TestPlan } from "../../src/plugin/testing";
 import { defaultNodeTiming } from "../../src/resources";
 import { sshdProbe, SshKeys, SshServer } from "../connection/ssh-server";
+import { untouched } from "../connection/untouched";
 import { clusterName, Driver, joinKey, watching } from "./driver";
 import type { Model, Outcome } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
@@ -70,7 +71,7 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
     // A small program, which is copied quickly.
     const runtime = join(nodes.directory, "runtime");
     writeFileSync(runtime, `#!/bin/sh\nexec '${process.execPath}' "$@"\n`, { mode: 0o755 });
-    const more = { ssh, local: null, runtime };
+    const more = { ...untouched, ssh, local: null, runtime };
     const config = nodeConfig("n3", key, join(nodes.directory, "n3"), more);
     const node = await over.apply(config);
     expect(node.error).toBe("");

@@ -8,6 +8,7 @@ import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { freePort, sshdProbe, SshKeys, SshServer } from "../connection/ssh-server";
+import { untouched } from "../connection/untouched";
 import { Driver, joinKey } from "./driver";
 import type { Model } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
@@ -39,6 +40,7 @@ describeWith("sshd and docker", needs, "a machine that boots", () => {
       name: "n1",
       cluster: joinKey({ n1: address }),
       data_dir: join(directory, "n1"),
+      ...untouched,
       ssh: {
         host: "127.0.0.1",
         port,

@@ -1,3 +1,4 @@
+import { decodeJoinKey, encodeJoinKey, type MeshPreset } from "../../src/resources/keys/join-key";
 import { UNKNOWN } from "../../src/plugin";
 import { clusterName, Driver, joinKey } from "./driver";
 import type { Model } from "./driver";
@@ -44,6 +45,64 @@ describe("a node's plan", () => {
   });
 });
 
+describe("the defaults of a node", () => {
+  const server = (more: Model = {}, ssh: Model = {}): Model => ({
+    ...base,
+    local: null,
+    // No plan reaches a machine whose host is unknown.
+    ssh: { host: UNKNOWN, ...ssh },
+    ...more,
+  });
+  const planOf = async (config: Model): Promise<Model> =>
+    (await terraform.plan(config)).planned as Model;
+  const partsOf = async (config: Model): Promise<string[]> => {
+    const plan = await planOf(config);
+    return ["firewall", "encryption", "network", "prepare"].filter((part) => plan[part]);
+  };
+
+  test.each([
+    [{}, ["firewall", "encryption", "network", "prepare"]],
+    [{ without: ["network"] }, ["firewall", "encryption", "prepare"]],
+    [{ without: ["encryption"] }, ["firewall", "prepare"]],
+    [{ without: ["firewall"] }, ["prepare"]],
+    [{ without: ["firewall"], prepare: false }, []],
+  ])("give a server with %j these parts: %j", async (more, parts) => {
+    expect(await partsOf(server(more))).toEqual(parts);
+  });
+
+  test("ask nothing of this machine or a container", async () => {
+    expect(await partsOf(base)).toEqual([]);
+    expect(await partsOf({ ...base, local: null, docker: { image: "node" } })).toEqual([]);
+  });
+
+  test.each([
+    [{ user: "ops" }, null],
+    [{ user: "ops", sudo: true }, true],
+    [{ user: UNKNOWN }, UNKNOWN],
+    [{ user: "ops", sudo: UNKNOWN }, UNKNOWN],
+  ])("prepare a machine with the login %j only as root", async (login, prepare) => {
+    expect((await planOf(server({}, login)))["prepare"]).toBe(prepare);
+  });
+
+  test("wait for a `without` that is known later", async () => {
+    expect((await planOf(server({ without: [UNKNOWN] })))["firewall"]).toBe(UNKNOWN);
+  });
+
+  test("refuse a part that is both set and left out", async () => {
+    expect(await problem(server({ firewall: {}, without: ["firewall"] }))).toContain("Remove one");
+  });
+
+  test("give a server the timing of a site, and this machine its own", async () => {
+    const hashOf = async (config: Model, mesh?: MeshPreset): Promise<unknown> => {
+      const cluster = encodeJoinKey({ ...decodeJoinKey(base.cluster), mesh });
+      return (await planOf({ ...config, cluster }))["config_hash"];
+    };
+    expect(await hashOf(server())).toBe(await hashOf(server(), "lan"));
+    expect(await hashOf(server())).not.toBe(await hashOf(server(), "local"));
+    expect(await hashOf(base)).toBe(await hashOf(base, "local"));
+  });
+});
+
 describe("a node's firewall", () => {
   // No plan reaches a machine whose host is unknown.
   const remote = { ...base, local: null, ssh: { host: UNKNOWN } };
@@ -63,8 +122,8 @@ describe("a node's firewall", () => {
 
   test("is part of the agent's configuration, with its `allow` and the port of SSH", async () => {
     const hashes = await Promise.all([
+      hashOf({ without: ["firewall"] }),
       hashOf({}),
-      hashOf({ firewall: {} }),
       hashOf({ firewall: { allow: ["10.1.0.0/16", "fd00::1"] } }),
       hashOf({ firewall: {}, ssh: { host: UNKNOWN, port: 31_022 } }),
     ]);
@@ -74,9 +133,12 @@ describe("a node's firewall", () => {
 
   test("may have encryption, which is part of the configuration with its MTU", async () => {
     const hashes = await Promise.all(
-      [null, {}, { mtu: 1300 }, { mtu: UNKNOWN }].map((encryption) =>
-        hashOf({ firewall: {}, encryption }),
-      ),
+      [
+        { without: ["encryption"] },
+        {},
+        { encryption: { mtu: 1300 } },
+        { encryption: { mtu: UNKNOWN } },
+      ].map(hashOf),
     );
     expect(new Set(hashes).size).toBe(4);
     expect(hashes[3]).toBe(UNKNOWN);

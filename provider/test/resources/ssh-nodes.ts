@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Machines } from "../../src/connection";
 import type { ProviderData } from "../../src/resources";
 import type { SshKeys, SshServer } from "../connection/ssh-server";
+import { untouched } from "../connection/untouched";
 import { Driver, joinKey } from "./driver";
 import type { Model, Outcome } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
@@ -49,6 +50,7 @@ export class SshNodes {
       cluster: joinKey({ n1: address }),
       data_dir: join(this.directory, "n1"),
       runtime: this.smallRuntime(),
+      ...untouched,
       ssh: {
         host: "127.0.0.1",
         port: server.port,

@@ -45,7 +45,14 @@ describeWith("docker", dockerProbe, "a machine with systemd, over SSH", () => {
         c: { name: "sshtest", mesh: "lan", voters: { n1: machine.address, ...others } },
       },
       covey_node: {
-        n1: { ...common, name: "n1", ssh: machine.ssh, ...node },
+        n1: {
+          ...common,
+          name: "n1",
+          ssh: machine.ssh,
+          without: ["firewall"],
+          prepare: false,
+          ...node,
+        },
         n2: local("n2"),
         n3: local("n3"),
       },

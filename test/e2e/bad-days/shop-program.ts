@@ -23,9 +23,7 @@ const server = {
 function addProduction(): void {
   const cluster = new Cluster(stack, "lab", {
     voters: 3,
-    mesh: "lan",
     firewall: { allow: [settings.witness] },
-    encryption: true,
     network: { isolation: "enforce" },
   });
   const servers = Object.entries(shop.servers).map(

@@ -24,7 +24,6 @@ export class Site extends LabCluster {
 
   async start(): Promise<void> {
     await this.up(3, []);
-    this.options = { ...this.options, firewall: { allow: [this.lab.plan.machine] } };
   }
 
   /** Puts a stand-in image into the lab's registry, and returns its name there. */

@@ -24,11 +24,8 @@ function synthesize(names: readonly string[]): void {
   new CoveyProvider(stack, "covey");
   const cluster = new Cluster(stack, "lab", {
     voters: 1,
-    mesh: "lan",
-    firewall: true,
-    prepare: false,
     // Isolation shows that the imported links are all that a project needs.
-    ...(hasNetwork && { encryption: true, network: { isolation: "enforce" as const } }),
+    ...(hasNetwork ? { network: { isolation: "enforce" as const } } : { encryption: false }),
   });
   for (const { name, address, hostKey } of hosts)
     cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), { resources });

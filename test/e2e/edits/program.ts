@@ -31,7 +31,7 @@ const health = Health.tcp({ timeoutMs: 5000, graceMs: 60_000 });
 export function writeProduction(stack: Construct, shop: Shop, ground: Ground): void {
   const { scopes, clusterId, order } = shop.layout;
   const scope = scopes.reduce((outer, id) => new Construct(outer, id), stack);
-  const cluster = new Cluster(scope, clusterId, { name: "shop", voters: 3, mesh: "lan" });
+  const cluster = new Cluster(scope, clusterId, { name: "shop", voters: 3 });
   const random = new SeededRandom(order);
   const nodes = hosts.map((host) => () => {
     cluster.addNode(shop.names[host], hostOf(ground, host), {
@@ -45,11 +45,11 @@ export function writeProduction(stack: Construct, shop: Shop, ground: Ground): v
 
 /** Another cluster, with an image of the same name from the same folder. */
 export function writeStaging(stack: Construct, shop: Shop, ground: Ground): void {
-  const cluster = new Cluster(stack, "staging", { voters: 1, mesh: "lan" });
+  const cluster = new Cluster(stack, "staging", { voters: 1 });
   cluster.addNode("h4", hostOf(ground, "h4"));
   cluster.addService("web", {
     image: Image.build(ground.folder, { name: shop.names.image, args: { STAGE: "staging" } }),
-    ports: [{ name: "main", port: 80, hostPort: stagingPort }],
+    ports: [{ name: "main", port: 80, hostPort: stagingPort, public: true }],
     env: { HTTP_PORT: "80" },
     killGraceMs: 0,
     health,

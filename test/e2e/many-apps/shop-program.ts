@@ -5,8 +5,6 @@ import { hosts, https } from "./servers";
 const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "acme"), "acme", {
   voters: 3,
-  mesh: "lan",
-  encryption: true,
   network: { isolation: "enforce" },
 });
 cluster.addNodes("node", hosts);

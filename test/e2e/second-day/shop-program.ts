@@ -37,7 +37,6 @@ const backup = {
 };
 const cluster = new Cluster(stack, "lab", {
   voters: hosts.length,
-  mesh: "lan",
   notify: "http://127.0.0.1:9/a-secret-path",
   backup,
 });

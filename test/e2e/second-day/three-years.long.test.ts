@@ -160,7 +160,6 @@ async function expectWorking(name: string, node: string): Promise<void> {
 
 beforeAll(async () => {
   await place.up(nodes.length, []);
-  place.options = { firewall: { allow: [lab.plan.machine] } };
   expectDone(await place.deploy(program));
   first = await configOf("h1");
 });

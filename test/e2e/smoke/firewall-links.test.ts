@@ -24,8 +24,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
   describeWith("a lab", missingForLab, "on two hosts", () => {
     const cluster = new LabCluster({
       voters: 1,
-      firewall: true,
-      encryption: true,
+      isStranger: true,
       network: { isolation: "enforce" },
     });
 

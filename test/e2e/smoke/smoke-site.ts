@@ -34,7 +34,7 @@ export class SmokeSite extends Site {
   /** Starts the hosts, and deploys all systems at once. */
   async startWith(hosts: number, drivers: readonly Driver[]): Promise<void> {
     await this.up(hosts, []);
-    this.options = { ...this.options, voters: 1, firewall: { allow: [this.lab.plan.machine] } };
+    this.options = { ...this.options, voters: 1 };
     for (const driver of drivers) await driver.prepare();
     await standInForImages(this.lab, this.#images, this.lab.folder);
     this.project.deadlineMs = 720_000;

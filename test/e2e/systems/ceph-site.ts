@@ -20,7 +20,6 @@ const loops: string[] = [];
 export async function setUp(hosts: number, ...others: string[]): Promise<CephImages> {
   const images = await ensureCephImages();
   await place.up(hosts, [images.ceph, images.nodeJs, ...others]);
-  place.options = { ...place.options, firewall: { allow: [lab.plan.machine] } };
   await ledger.listen(lab.plan.machine);
   return images;
 }

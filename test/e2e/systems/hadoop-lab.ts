@@ -22,7 +22,7 @@ export class HadoopLab extends LabCluster {
   #zookeeper = "";
 
   constructor(options: LabClusterOptions = {}) {
-    super({ firewall: true, memory: Size.gibibytes(8), ...options });
+    super({ isStranger: true, memory: Size.gibibytes(8), ...options });
   }
 
   /** Hadoop's image in the lab's registry. */

@@ -110,7 +110,6 @@ beforeAll(async () => {
     zookeeper: await ensureZooKeeperImage(quiet),
   });
   await place.up(3, Object.values(images));
-  place.options = { ...place.options, firewall: { allow: [place.lab.plan.machine] } };
   await Promise.all([ledger, jars].map((one) => one.listen(place.lab.plan.machine)));
   await deploy(plain);
 });

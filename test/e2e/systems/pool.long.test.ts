@@ -100,7 +100,7 @@ beforeAll(async () => {
   images.spark = await ensureSparkImage(() => undefined);
   images.haproxy = await ensureHaproxyImage(() => undefined);
   await place.start([images.spark, images.haproxy]);
-  place.options = { ...place.options, firewall: { allow: [place.lab.plan.machine] } };
+  place.options = { ...place.options, isStranger: false };
 });
 afterAll(async () => {
   customers.send(0);

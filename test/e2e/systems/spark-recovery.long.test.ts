@@ -27,7 +27,7 @@ import {
 
 jest.setTimeout(900_000);
 
-const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8), firewall: true });
+const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8), isStranger: true });
 const { lab } = place;
 const gates = new Gates();
 const webPassword = "open sesame";

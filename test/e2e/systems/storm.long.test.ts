@@ -21,7 +21,7 @@ import { countingWord, Ledger } from "./storm-ledger";
 
 jest.setTimeout(600_000);
 
-const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8), firewall: true });
+const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8), isStranger: true });
 const { lab } = place;
 const ledger = new Ledger();
 const jars = new TopologyJars();

@@ -15,8 +15,7 @@ import { ensureBullMqImage } from "./bullmq-image";
 jest.setTimeout(900_000);
 
 const place = new LabCluster({
-  encryption: true,
-  prepare: true,
+  isStranger: true,
   network: { isolation: "enforce" },
   attributes: (host) => ({ place: host === "h4" ? "apps" : "data" }),
 });

@@ -21,7 +21,7 @@ export interface ClusterConfig extends cdktf.TerraformMetaArguments {
   */
   readonly datacenter?: string;
   /**
-  * The distance between the nodes: `"local"` (one machine, or a site with few nodes), `"lan"` (one site), `"wan"` (several sites). With more distance, the cluster waits longer before it declares a silent node dead.
+  * The distance between the nodes: `"local"` (one machine, or a site with few nodes), `"lan"` (one site), `"wan"` (several sites). With more distance, the cluster waits longer before it declares a silent node dead. Default: `"lan"` for a node with `ssh`, else `"local"`. Set it if the cluster has both kinds.
   */
   readonly mesh?: string;
   /**
@@ -477,7 +477,7 @@ export class Cluster extends cdktf.TerraformResource {
     return this.getStringAttribute('join_key');
   }
 
-  // mesh - computed: true, optional: true, required: false
+  // mesh - computed: false, optional: true, required: false
   private _mesh?: string;
   public get mesh() {
     return this.getStringAttribute('mesh');

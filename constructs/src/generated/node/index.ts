@@ -37,11 +37,11 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly dockerSocket?: string;
   /**
-  * Sends the traffic between nodes through WireGuard, on UDP port 7443. Set it on all nodes of a cluster. It needs `firewall`, one node per machine, and WireGuard's tools, which `prepare` installs.
+  * Sends the traffic between nodes through WireGuard, on UDP port 7443. It needs one node per machine, and WireGuard's tools, which `prepare` installs. Default: on with `firewall`.
   */
   readonly encryption?: NodeEncryption;
   /**
-  * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.
+  * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. It needs `ssh`, root and the program `nft`. Default: on with `ssh`.
   */
   readonly firewall?: NodeFirewall;
   /**
@@ -57,11 +57,11 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
-  * Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. It needs `encryption`.
+  * Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. Default: on with `encryption`.
   */
   readonly network?: NodeNetwork;
   /**
-  * Installs Docker, nftables and rsync if the machine lacks them, by apt or dnf, and opens an active ufw or firewalld for the cluster and its listeners. A destroy closes them again, and leaves the packages. A running Docker is never upgraded or restarted. It needs `ssh` and root.
+  * Installs Docker, nftables, rsync and WireGuard if the machine lacks them, by apt or dnf, and opens an active ufw or firewalld for the cluster and its listeners. A destroy closes them again, and leaves the packages. A running Docker is never upgraded or restarted. It needs `ssh` and root. Default: true for a login as root or with `sudo`.
   */
   readonly prepare?: boolean | cdktf.IResolvable;
   /**
@@ -80,6 +80,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   * How long the operations wait before they fail.
   */
   readonly timeouts?: NodeTimeouts;
+  /**
+  * What a node with `ssh` does without: `"firewall"`, `"encryption"` or `"network"`. Each also switches the later ones off. Set it alike on all nodes of a cluster.
+  */
+  readonly without?: string[];
 }
 export interface NodeDockerSshJump {
   /**
@@ -1257,7 +1261,7 @@ export class NodeEncryptionOutputReference extends cdktf.ComplexObject {
     }
   }
 
-  // mtu - computed: false, optional: true, required: false
+  // mtu - computed: true, optional: true, required: false
   private _mtu?: number;
   public get mtu() {
     return this.getNumberAttribute('mtu');
@@ -1278,6 +1282,10 @@ export interface NodeFirewall {
   * Addresses and networks, IPv4 or IPv6, that reach every port as nodes do.
   */
   readonly allow?: string[];
+  /**
+  * Switches the firewall of a living node on, although outside clients may lose ports that they use. It has no effect once the firewall is on.
+  */
+  readonly closeAnyway?: boolean | cdktf.IResolvable;
 }
 
 export function nodeFirewallToTerraform(struct?: NodeFirewall | cdktf.IResolvable): any {
@@ -1287,6 +1295,7 @@ export function nodeFirewallToTerraform(struct?: NodeFirewall | cdktf.IResolvabl
   }
   return {
     allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
+    close_anyway: cdktf.booleanToTerraform(struct!.closeAnyway),
   }
 }
 
@@ -1302,6 +1311,12 @@ export function nodeFirewallToHclTerraform(struct?: NodeFirewall | cdktf.IResolv
       isBlock: false,
       type: "list",
       storageClassType: "stringList",
+    },
+    close_anyway: {
+      value: cdktf.booleanToHclTerraform(struct!.closeAnyway),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
   };
 
@@ -1331,6 +1346,10 @@ export class NodeFirewallOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.allow = this._allow;
     }
+    if (this._closeAnyway !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.closeAnyway = this._closeAnyway;
+    }
     return hasAnyValues ? internalValueResult : undefined;
   }
 
@@ -1339,6 +1358,7 @@ export class NodeFirewallOutputReference extends cdktf.ComplexObject {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
       this._allow = undefined;
+      this._closeAnyway = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
       this.isEmptyObject = false;
@@ -1348,10 +1368,11 @@ export class NodeFirewallOutputReference extends cdktf.ComplexObject {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
       this._allow = value.allow;
+      this._closeAnyway = value.closeAnyway;
     }
   }
 
-  // allow - computed: false, optional: true, required: false
+  // allow - computed: true, optional: true, required: false
   private _allow?: string[];
   public get allow() {
     return this.getListAttribute('allow');
@@ -1365,6 +1386,22 @@ export class NodeFirewallOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get allowInput() {
     return this._allow;
+  }
+
+  // close_anyway - computed: true, optional: true, required: false
+  private _closeAnyway?: boolean | cdktf.IResolvable;
+  public get closeAnyway() {
+    return this.getBooleanAttribute('close_anyway');
+  }
+  public set closeAnyway(value: boolean | cdktf.IResolvable) {
+    this._closeAnyway = value;
+  }
+  public resetCloseAnyway() {
+    this._closeAnyway = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get closeAnywayInput() {
+    return this._closeAnyway;
   }
 }
 export interface NodeLocal {
@@ -1772,7 +1809,7 @@ export class NodeNetworkOutputReference extends cdktf.ComplexObject {
     }
   }
 
-  // isolation - computed: false, optional: true, required: false
+  // isolation - computed: true, optional: true, required: false
   private _isolation?: string;
   public get isolation() {
     return this.getStringAttribute('isolation');
@@ -1788,7 +1825,7 @@ export class NodeNetworkOutputReference extends cdktf.ComplexObject {
     return this._isolation;
   }
 
-  // range - computed: false, optional: true, required: false
+  // range - computed: true, optional: true, required: false
   private _range?: string;
   public get range() {
     return this.getStringAttribute('range');
@@ -3303,6 +3340,7 @@ export class Node extends cdktf.TerraformResource {
     this._runtime = config.runtime;
     this._ssh.internalValue = config.ssh;
     this._timeouts.internalValue = config.timeouts;
+    this._without = config.without;
   }
 
   // ==========
@@ -3433,7 +3471,7 @@ export class Node extends cdktf.TerraformResource {
     return this._dockerSocket;
   }
 
-  // encryption - computed: false, optional: true, required: false
+  // encryption - computed: true, optional: true, required: false
   private _encryption = new NodeEncryptionOutputReference(this, "encryption");
   public get encryption() {
     return this._encryption;
@@ -3449,7 +3487,7 @@ export class Node extends cdktf.TerraformResource {
     return this._encryption.internalValue;
   }
 
-  // firewall - computed: false, optional: true, required: false
+  // firewall - computed: true, optional: true, required: false
   private _firewall = new NodeFirewallOutputReference(this, "firewall");
   public get firewall() {
     return this._firewall;
@@ -3515,7 +3553,7 @@ export class Node extends cdktf.TerraformResource {
     return this._name;
   }
 
-  // network - computed: false, optional: true, required: false
+  // network - computed: true, optional: true, required: false
   private _network = new NodeNetworkOutputReference(this, "network");
   public get network() {
     return this._network;
@@ -3531,7 +3569,7 @@ export class Node extends cdktf.TerraformResource {
     return this._network.internalValue;
   }
 
-  // prepare - computed: false, optional: true, required: false
+  // prepare - computed: true, optional: true, required: false
   private _prepare?: boolean | cdktf.IResolvable;
   public get prepare() {
     return this.getBooleanAttribute('prepare');
@@ -3621,6 +3659,22 @@ export class Node extends cdktf.TerraformResource {
     return this._timeouts.internalValue;
   }
 
+  // without - computed: false, optional: true, required: false
+  private _without?: string[];
+  public get without() {
+    return this.getListAttribute('without');
+  }
+  public set without(value: string[]) {
+    this._without = value;
+  }
+  public resetWithout() {
+    this._without = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get withoutInput() {
+    return this._without;
+  }
+
   // =========
   // SYNTHESIS
   // =========
@@ -3645,6 +3699,7 @@ export class Node extends cdktf.TerraformResource {
       runtime: cdktf.stringToTerraform(this._runtime),
       ssh: nodeSshToTerraform(this._ssh.internalValue),
       timeouts: nodeTimeoutsToTerraform(this._timeouts.internalValue),
+      without: cdktf.listMapper(cdktf.stringToTerraform, false)(this._without),
     };
   }
 
@@ -3757,6 +3812,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "NodeTimeouts",
+      },
+      without: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._without),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
     };
 

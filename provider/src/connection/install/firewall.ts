@@ -1,5 +1,6 @@
 import type { CommandResult, Connection } from "../connection";
 import { InstallError } from "../install-error";
+import { optOut } from "../opt-out";
 
 /** The node's table, and where to find `nft`. */
 export interface FirewallPlace {
@@ -8,6 +9,8 @@ export interface FirewallPlace {
 }
 
 const noProgram = 127;
+
+export const orWithoutFirewall = `To leave the nodes' ports open and their traffic unencrypted, set ${optOut("firewall")}`;
 
 /** Uses each part of the kernel that the agent's rules need. */
 const trial = [
@@ -29,7 +32,7 @@ export async function checkFirewall(
   if (result.code === 0) return;
   throw new InstallError(
     "prepare the firewall",
-    `${obstacleOf(result, connection.description)}. Or switch the firewall off; if only trusted machines can reach the nodes, say so by 'trustedNetwork: true' on the cluster`,
+    `${obstacleOf(result, connection.description)}. ${orWithoutFirewall}`,
     "firewall",
   );
 }

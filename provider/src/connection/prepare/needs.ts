@@ -129,8 +129,7 @@ export function engineFaultsOf({ docker, installer, hasSelinuxLabels }: Survey):
  * @param installs `prepare` has yet to install the missing packages
  */
 export function wireguardObstacleOf(survey: Survey, installs: boolean): string | undefined {
-  const { isRoot, wireguardLacks, installer } = survey;
-  if (!isRoot) return "encryption needs root: log in as root, or set 'sudo: true'";
+  const { wireguardLacks, installer } = survey;
   if (wireguardLacks) return wireguardFaults[wireguardLacks];
   const missing = [...wireguardPrograms, wireguardGo]
     .filter(
@@ -146,9 +145,8 @@ export function wireguardObstacleOf(survey: Survey, installs: boolean): string |
         ? [`If the system has no package wireguard-go, ${otherKernel}.`]
         : []),
       // Terraform does not wrap indented lines, so they can be copied.
-      commandsFor(needs).map(
-        (one) => `Set 'prepare: true' on the cluster, or run as root there:\n  ${one}\n`,
-      )[0] ?? "Install what is missing.",
+      commandsFor(needs).map((one) => `Run as root there:\n  ${one}\n`)[0] ??
+        "Install what is missing.",
     ].join(" ") + "\nThen deploy again"
   );
 }
@@ -164,9 +162,11 @@ const wireguardFaults = {
 /** Why `prepare` cannot do its work on this machine. */
 export function obstaclesOf(survey: Survey): string[] {
   const { isRoot, installer, system } = survey;
-  const unknown = `its system '${system}' uses neither apt nor dnf, so install these yourself: ${lacksOf(survey).join("; ")}`;
+  const unknown = `its system '${system}' uses neither apt nor dnf, so install these yourself, or set 'prepare: false' on the node: ${lacksOf(survey).join("; ")}`;
   return [
-    ...(isRoot ? [] : ["'prepare' needs root: log in as root, or set 'sudo: true'"]),
+    ...(isRoot
+      ? []
+      : ["'prepare' needs root: log in as root, set 'sudo: true', or remove 'prepare'"]),
     ...(installer === undefined && packagesFor(survey).length > 0 ? [unknown] : []),
   ];
 }

@@ -194,7 +194,7 @@ function joinKeyOf(model: ClusterModel, prior: JoinKey | undefined): JoinKey {
     formerAuthorities: prior?.formerAuthorities,
     consul: consulOf(model.consul),
     // The schema's validator allows only these values.
-    mesh: model.mesh as MeshPreset,
+    ...(model.mesh !== null && { mesh: model.mesh as MeshPreset }),
     ...(model.command_image !== null && { commandImage: model.command_image }),
   };
 }
@@ -224,7 +224,7 @@ async function importCluster(path: string): Promise<ClusterModel> {
       datacenter: key.datacenter,
       voters: key.voters,
       consul: { ...managedConsul, ...consul },
-      mesh: key.mesh,
+      mesh: key.mesh ?? null,
       command_image: key.commandImage ?? null,
       endpoints: null,
       secrets_version: key.secretsVersion ?? 1,

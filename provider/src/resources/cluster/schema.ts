@@ -190,10 +190,9 @@ export const clusterSchema = {
     ),
     mesh: string({
       optional: true,
-      default: "local",
       validators: [oneOf(...meshPresets)],
       description:
-        'The distance between the nodes: `"local"` (one machine, or a site with few nodes), `"lan"` (one site), `"wan"` (several sites). With more distance, the cluster waits longer before it declares a silent node dead.',
+        'The distance between the nodes: `"local"` (one machine, or a site with few nodes), `"lan"` (one site), `"wan"` (several sites). With more distance, the cluster waits longer before it declares a silent node dead. Default: `"lan"` for a node with `ssh`, else `"local"`. Set it if the cluster has both kinds.',
     }),
     command_image: string({
       optional: true,

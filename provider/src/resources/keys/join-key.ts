@@ -44,7 +44,8 @@ export interface JoinKey {
   /** Fingerprints of the replaced authorities, the oldest first. */
   readonly formerAuthorities?: readonly string[] | undefined;
   readonly consul: ConsulSettings;
-  readonly mesh: MeshPreset;
+  /** undefined: each node has the timing of its kind of host. */
+  readonly mesh?: MeshPreset | undefined;
   /**
    * Image for commands that frameworks launch without one; undefined: such commands are refused.
    */
@@ -77,8 +78,7 @@ export function decodeJoinKey(text: string): JoinKey {
       formerAuthorities: facts.strings("formerAuthorities"),
     }),
     consul: decodeConsul(facts.object("consul")),
-    // Keys of earlier versions do not contain it; all of their clusters were "local".
-    mesh: decodeMesh(facts.optional("mesh") ?? "local"),
+    ...(facts.has("mesh") && { mesh: decodeMesh(facts.string("mesh")) }),
     ...(commandImage !== undefined && { commandImage }),
   };
 }

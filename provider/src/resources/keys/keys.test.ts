@@ -21,10 +21,10 @@ test("a join key gives back what it was made of", () => {
   expect(decodeJoinKey(` ${encodeJoinKey(managed)}\n`)).toEqual(managed);
 });
 
-test("a join key from before the mesh's timing was said means what all had then", () => {
+test("a join key may leave the mesh's timing to the nodes", () => {
   const { mesh, ...older } = key;
   expect(mesh).toBe("wan");
-  expect(decodeJoinKey(encodeJoinKey(older as JoinKey)).mesh).toBe("local");
+  expect(decodeJoinKey(encodeJoinKey(older)).mesh).toBeUndefined();
   const odd = encodeJoinKey({ ...key, mesh: "moon" as JoinKey["mesh"] });
   expect(() => decodeJoinKey(odd)).toThrow("unknown mesh preset 'moon'");
 });

@@ -67,13 +67,12 @@ const refusal = (text: string) => ({
 it.each([
   ["Host.ssh", { ssh: null }],
   ["in a container", { ssh: null, docker: {} }],
-  ["firewall = {}", { firewall: null }],
+  ["out of 'without'", { firewall: null }],
 ])("refuses a node's settings with '%s'", async (text, changes) => {
   await expect(machine().plan(changes)).rejects.toMatchObject(refusal(text));
 });
 
 it.each([
-  ["needs root", { survey: "user=1000" }, false],
   ["install -y wireguard-tools iproute2\n", { survey: `${debian}missing=wg\nmissing=ip` }, false],
   ["Linux 5.6", { survey: "user=0\ninstaller=dnf", trial: "missing=wireguard-go" }, true],
   ["/dev/net/tun", { survey: `${debian}missing=wg`, trial: "lacks=tun" }, true],
@@ -86,6 +85,14 @@ it.each([
   await expect(plan({ prepare })).rejects.toMatchObject(refusal(text));
   await expect(apply({ prepare })).rejects.toThrow(text);
   expect(installed).toEqual([]);
+});
+
+it("names the one line that a user without root needs, and accepts it", async () => {
+  const { plan, apply } = machine({ survey: "user=1000" });
+  const advice = /'sudo: true'.*set 'firewall: false'/;
+  await expect(plan()).rejects.toMatchObject({ detail: expect.stringMatching(advice) as string });
+  await expect(apply()).rejects.toThrow(advice);
+  await expect(plan({ firewall: null, encryption: null })).resolves.toBeUndefined();
 });
 
 it("accepts the node's own device and ports", async () => {

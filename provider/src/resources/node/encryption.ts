@@ -1,6 +1,6 @@
 /** Refuses a node that cannot have encryption, and tells what a switch means. */
 import { encryptionTable, wireguard, wireguardOwner } from "@covey/agent/contract";
-import { InstallError } from "../../connection";
+import { InstallError, optOut } from "../../connection";
 import type { Connection } from "../../connection";
 import { wireguardObstacleOf } from "../../connection/prepare";
 import type { Survey } from "../../connection/prepare";
@@ -13,6 +13,7 @@ import { attempt, programsOn } from "./system-programs";
 type Named = Pick<NodePlan, "id" | "name">;
 
 const step = "prepare the encryption";
+const orWithout = `To leave the traffic between the nodes unencrypted, set ${optOut("encryption")}`;
 const onlyOne = "A machine can have only one node with encryption";
 
 export function hasEncryption({ encryption }: Pick<NodePlan, "encryption">): boolean {
@@ -37,7 +38,7 @@ export function planEncryption(
   if (plan.firewall === null)
     context.diagnostics.warn(
       "The deploy removes the firewall too",
-      "Strangers then reach the ports of Covey and its tasks. To keep it, set 'firewall: true' on the cluster.",
+      "Strangers then reach the ports of Covey and its tasks. To keep it, set only 'encryption: false' on the cluster.",
     );
 }
 
@@ -54,7 +55,11 @@ export async function checkEncryption(
   if (survey.identity !== undefined) claim(context, node, survey.identity);
   const obstacle = wireguardObstacleOf(survey, installs) ?? (await whyTaken(connection, node));
   if (obstacle !== undefined)
-    throw new InstallError(step, `On ${connection.description}, ${obstacle}`, "encryption");
+    throw new InstallError(
+      step,
+      `On ${connection.description}, ${obstacle}. ${orWithout}`,
+      "encryption",
+    );
 }
 
 async function whyTaken(connection: Connection, { id, name }: Named): Promise<string | undefined> {
@@ -97,7 +102,7 @@ function refuseImpossible(context: Context, plan: NodePlan): void {
   if (plan.firewall === null)
     throw refusal(
       plan,
-      "It has no firewall, so strangers would reach its ports past the tunnel. Set 'firewall = {}' on every node",
+      "It has no firewall, so strangers would reach its ports past the tunnel. Take \"firewall\" out of 'without'",
     );
   const { ssh } = plan;
   if (allKnown(ssh))
@@ -107,7 +112,7 @@ function refuseImpossible(context: Context, plan: NodePlan): void {
 function refusal({ name }: Named, text: string): PluginError {
   return new PluginError(
     `Node '${String(name)}' cannot have encryption`,
-    `${text}, or remove 'encryption'.`,
+    `${text}. ${orWithout}.`,
     ["encryption"],
   );
 }

@@ -59,7 +59,7 @@ function withoutOwnMachine({ name, docker }: NodePlan): PluginError {
       : "It runs in a container, and strangers arrive through the rules of the container's machine";
   return new PluginError(
     `Node '${String(name)}' cannot have a firewall`,
-    `${why}. Reach the node's machine over SSH (Host.ssh), or switch the firewall off; if only trusted machines can reach the nodes, say so by 'trustedNetwork: true' on the cluster.`,
+    `${why}. Reach the node's machine over SSH (Host.ssh), or remove 'firewall'; if only trusted machines can reach the nodes, say so by 'trustedNetwork: true' on the cluster.`,
     ["firewall"],
   );
 }

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { firewall } from "@covey/agent/contract";
-import { checkFirewall, InstallError, nodePaths } from "../../connection";
+import { checkFirewall, InstallError, nodePaths, orWithoutFirewall } from "../../connection";
 import type { Connection } from "../../connection";
 import {
   awaitCloudInit,
@@ -35,6 +35,7 @@ const loginThroughJumpWithinMs = 5_000;
 
 interface Candidate extends Pick<NodeModel, "name" | "prepare" | "docker_socket"> {
   readonly address: NodePlan["address"];
+  readonly firewall: NodePlan["firewall"];
   readonly encryption: NodePlan["encryption"];
   /** The node does not run on this machine yet. */
   readonly isNew: boolean;
@@ -49,7 +50,7 @@ export async function checkMachine(
   plan: NodePlan,
   prior: NodeModel | undefined,
 ): Promise<void> {
-  const { ssh, name, prepare, docker_socket, address, encryption } = plan;
+  const { ssh, name, prepare, docker_socket, address } = plan;
   if (ssh === null && prepare === true) throw notOverSsh(plan);
   if (ssh === null || !allKnown(ssh)) return;
   if (isUnknown(name) || isUnknown(prepare) || isUnknown(docker_socket)) return;
@@ -57,7 +58,7 @@ export async function checkMachine(
   if (isUnchanged(plan, before)) return;
   const look = async (connection: Connection): Promise<void> => {
     if (!(await exists(connection, ssh))) return;
-    const node = { name, prepare, docker_socket, address, encryption, isNew: !before };
+    const node = { ...plan, name, prepare, docker_socket, isNew: !before };
     const survey = await judged(context, connection, node);
     const installs = prepare === true;
     if (gets("encryption", plan, before))
@@ -165,6 +166,13 @@ async function hasAgentWith(
  */
 async function judged(context: Context, connection: Connection, node: Candidate): Promise<Survey> {
   const survey = await surveyMachine(connection, node.docker_socket, hasEncryption(node));
+  // It comes first, because its way out also ends the need for encryption.
+  if (!survey.isRoot && node.firewall !== null && !isUnknown(node.firewall))
+    throw new InstallError(
+      "prepare the firewall",
+      `On ${connection.description}, packet rules need root: log in as root, or set 'sudo: true' in Host.ssh. ${orWithoutFirewall}`,
+      "firewall",
+    );
   const faults = engineFaultsOf(survey);
   const refusals = [...obstaclesOf(survey), ...(node.isNew ? faults : [])];
   const place = `On ${connection.description}:\n`;
@@ -189,7 +197,7 @@ function adviceFor(survey: Survey, { address, isNew }: Candidate): string {
   const found = listed([...engineFaultsOf(survey), ...lacks]);
   if (commands.length === 0) return found;
   // Terraform does not wrap indented lines, so they can be copied.
-  return `${found}\n\nSet 'prepare: true' on the cluster, or run as root there:\n  ${commands.join("\n  ")}`;
+  return `${found}\n\nCovey does that itself with a login as root or 'sudo: true', unless 'prepare' is false. Or run as root there:\n  ${commands.join("\n  ")}`;
 }
 
 function listed(sentences: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** Refuses a cluster network that would break a node's other traffic, and tells what a switch means. */
 import { clusterNetwork, contains, overlaps, wireguard } from "@covey/agent/contract";
-import { InstallError } from "../../connection";
+import { InstallError, optOut } from "../../connection";
 import type { Connection } from "../../connection";
 import { isUnknown, PluginError } from "../../plugin";
 import { allKnown } from "../known";
@@ -33,14 +33,14 @@ export function planNetwork(context: Context, plan: NodePlan, prior: NodeModel |
   if (network !== null && !isUnknown(network) && encryption === null)
     throw refusal(
       plan,
-      "Its packets travel through the tunnel of 'encryption'. Set 'encryption', or remove 'network'.",
+      "Its packets travel through the tunnel of 'encryption'. Keep the encryption, or remove 'network'.",
     );
   if (prior?.status !== "alive" || !allKnown(network)) return;
   const before = prior.network;
   if (network && before && rangeOf(network) !== rangeOf(before))
     throw refusal(
       plan,
-      `Its tasks have addresses from ${rangeOf(before)}, and cannot move to ${rangeOf(network)} while they run. Remove 'network' and deploy, in other stacks of this cluster first. Then set it with the new range, and deploy again.`,
+      `Its tasks have addresses from ${rangeOf(before)}, and cannot move to ${rangeOf(network)} while they run. Set ${optOut("network")} and deploy, after other stacks of this cluster have left the network. Then set the new range, and deploy again.`,
     );
   warnOfSwitch(context, network, before);
 }
@@ -95,7 +95,7 @@ async function whyRangeClashes(connection: Connection, range: string): Promise<s
   const clash = clashOf(range);
   if (clash === undefined) return undefined;
   const spare = spareRanges.find((one) => clashOf(one) === undefined);
-  return `the cluster network's range ${range} overlaps ${clash}, which would stop working: choose a private range that no node uses${spare ? `, as in 'network: { range: "${spare}" }'` : ""}`;
+  return `the cluster network's range ${range} overlaps ${clash}, which would stop working: choose a private range that no node uses${spare ? `, as in 'network: { range: "${spare}" }'` : ""}, or set ${optOut("network")}`;
 }
 
 /** The line may begin with the route's type. A default route has no address there. */

@@ -7,6 +7,7 @@ import { reasonOf } from "../../connection";
 import { machinePaths } from "../../connection/docker";
 import { agentConfig, configHash, firewallOf } from "./install/agent-config";
 import { isIpv4 } from "../validators";
+import { defaultMesh, hostDefaults } from "./defaults";
 import { offeredResources } from "./offered-resources";
 import type { NodePlan, nodeSchema } from "./schema/schema";
 
@@ -54,6 +55,7 @@ export function planNode(
   const place = key && !isUnknown(name) ? `${key.cluster}/${name}` : undefined;
   const plan: NodePlan = {
     ...planned,
+    ...hostDefaults(config, planned.ssh),
     address,
     id: place ?? UNKNOWN,
     data_dir: config.data_dir ?? (place === undefined ? UNKNOWN : defaultDataDir(place)),
@@ -157,6 +159,7 @@ function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unkn
         dockerSocket: given.docker_socket,
         resources: offeredResources(given.resources, given.docker),
         key,
+        mesh: key.mesh ?? defaultMesh(plan.ssh !== null),
         firewall,
         ...parts,
       },

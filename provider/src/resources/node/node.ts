@@ -11,6 +11,7 @@ import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn, deferrable } from "../waiting";
 import type { Deadline } from "../waiting";
+import { defaultMesh } from "./defaults";
 import { planEncryption } from "./encryption";
 import type { Context } from "./engine-of";
 import { refuseImpossibleFirewall } from "./firewall";
@@ -340,6 +341,7 @@ async function judge(
 }
 
 function factsOf(plan: NodeModel): NodeFacts {
+  const key = decodeJoinKey(plan.cluster);
   return {
     name: plan.name,
     address: present(plan.address, "address"),
@@ -347,7 +349,8 @@ function factsOf(plan: NodeModel): NodeFacts {
     dockerSocket: plan.docker_socket,
     resources: offeredResources(plan.resources, plan.docker),
     attributes: plan.attributes,
-    key: decodeJoinKey(plan.cluster),
+    key,
+    mesh: key.mesh ?? defaultMesh(plan.ssh !== null),
     firewall: firewallOf(plan.firewall, plan.ssh?.port),
     encryption: plan.encryption,
     network: plan.network,

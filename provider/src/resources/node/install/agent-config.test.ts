@@ -18,6 +18,7 @@ const keyWith = (authority: KeyPair): JoinKey => ({
 });
 const factsWith = (key: JoinKey): NodeFacts => ({
   name: "n1",
+  mesh: "lan",
   address: "10.77.1.1",
   dataDir: "/var/lib/covey/prod/n1",
   dockerSocket: "/var/run/docker.sock",

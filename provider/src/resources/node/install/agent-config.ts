@@ -5,7 +5,7 @@ import { inputOf } from "../../defined/convert";
 import { canonicalJson, isObject } from "../../keys/key-text";
 import { isIpv4 } from "../../validators";
 import { beginningOf, consulGossipKey } from "../../keys/join-key";
-import type { JoinKey } from "../../keys/join-key";
+import type { JoinKey, MeshPreset } from "../../keys/join-key";
 import { logsConfig } from "../logs";
 import { parsePortRanges } from "../schema/port-ranges";
 import { offeredFields } from "../schema/schema";
@@ -21,6 +21,7 @@ export interface NodeFacts {
   readonly resources: NodeModel["resources"];
   readonly attributes: NodeModel["attributes"];
   readonly key: JoinKey;
+  readonly mesh: MeshPreset;
   /** undefined: the node has no firewall. */
   readonly firewall?: RawAgentConfig["firewall"];
   readonly encryption?: NodeModel["encryption"];
@@ -77,7 +78,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     ...networkConfig(facts),
     ...logsConfig(facts.logs),
     ...(facts.prepare === true && { opensHostFirewall: true }),
-    preset: key.mesh,
+    preset: facts.mesh,
   };
 }
 

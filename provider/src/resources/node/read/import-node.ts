@@ -95,7 +95,7 @@ async function nodeModel(
 function firewallModel({ firewall }: RawAgentConfig): NodeModel["firewall"] {
   if (!firewall) return null;
   const { allow = [] } = firewall;
-  return { allow: allow.length === 0 ? null : allow };
+  return { allow: allow.length === 0 ? null : allow, close_anyway: null };
 }
 
 function encryptionModel({ encryption }: RawAgentConfig): NodeModel["encryption"] {

@@ -14,7 +14,7 @@ import type { Model, PlanModel } from "../../../plugin";
 import { allowedNetwork, containerPatterns, limits, wireguard } from "@covey/agent/contract";
 import { clusterNetwork, isolations, networkRange } from "@covey/agent/contract";
 import type { Fields } from "@covey/agent/contract";
-import type { NodeName } from "../../../connection";
+import { type NodeName, protections } from "../../../connection";
 import { attributesOf } from "../../defined/attributes";
 import { nodeTimeouts } from "../../timeouts";
 import { absolutePath, dnsLabel, hostAddress, localPath, whole } from "../../validators";
@@ -119,11 +119,17 @@ export const nodeSchema = {
           validators: [sizeBetween(0, allowedNetwork.atMost), eachElement(network)],
           description: "Addresses and networks, IPv4 or IPv6, that reach every port as nodes do.",
         }),
+        close_anyway: bool({
+          optional: true,
+          description:
+            "Switches the firewall of a living node on, although outside clients may lose ports that they use. It has no effect once the firewall is on.",
+        }),
       },
       {
         optional: true,
+        computed: true,
         description:
-          "Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.",
+          "Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. It needs `ssh`, root and the program `nft`. Default: on with `ssh`.",
       },
     ),
     encryption: single(
@@ -136,7 +142,8 @@ export const nodeSchema = {
       },
       {
         optional: true,
-        description: `Sends the traffic between nodes through WireGuard, on UDP port ${wireguard.port}. Set it on all nodes of a cluster. It needs \`firewall\`, one node per machine, and WireGuard's tools, which \`prepare\` installs.`,
+        computed: true,
+        description: `Sends the traffic between nodes through WireGuard, on UDP port ${wireguard.port}. It needs one node per machine, and WireGuard's tools, which \`prepare\` installs. Default: on with \`firewall\`.`,
       },
     ),
     network: single(
@@ -155,15 +162,23 @@ export const nodeSchema = {
       },
       {
         optional: true,
+        computed: true,
         description:
-          'Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. It needs `encryption`.',
+          'Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. Default: on with `encryption`.',
       },
     ),
+    without: list(types.string, {
+      optional: true,
+      validators: [eachElement(oneOf<string>(...protections))],
+      description:
+        'What a node with `ssh` does without: `"firewall"`, `"encryption"` or `"network"`. Each also switches the later ones off. Set it alike on all nodes of a cluster.',
+    }),
     logs: logsAttribute,
     prepare: bool({
       optional: true,
+      computed: true,
       description:
-        "Installs Docker, nftables and rsync if the machine lacks them, by apt or dnf, and opens an active ufw or firewalld for the cluster and its listeners. A destroy closes them again, and leaves the packages. A running Docker is never upgraded or restarted. It needs `ssh` and root.",
+        "Installs Docker, nftables, rsync and WireGuard if the machine lacks them, by apt or dnf, and opens an active ufw or firewalld for the cluster and its listeners. A destroy closes them again, and leaves the packages. A running Docker is never upgraded or restarted. It needs `ssh` and root. Default: true for a login as root or with `sudo`.",
     }),
     docker_socket: string({
       optional: true,
