@@ -215,3 +215,4 @@ export { backupProblems, fillProblems, volumeProblems } from "./volume-rules";
 export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
 export { mayBelongTo, noteIn, recoveringVariable, recoverStateCommand } from "./state-recovery";
+export { writesDockerVolume } from "../model/task/image-folders";
