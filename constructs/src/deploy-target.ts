@@ -164,13 +164,14 @@ export abstract class DeployTarget extends SystemTarget {
   }
 
   /**
-   * Adds HAProxy on the nodes' own addresses, in front of services. It is deployed after them.
+   * Adds HAProxy in front of services. Without props, it serves the `domains` of all services by HTTPS,
+   * on every node.
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
    */
   addLoadBalancer<Text extends string>(
     name: string,
-    written: Written<LoadBalancerProps | DomainBalancerProps, Text>,
+    written: Written<LoadBalancerProps | DomainBalancerProps, Text> = {},
   ): LoadBalancer {
     const props = inFull<LoadBalancerProps | DomainBalancerProps>(
       `load balancer '${name}'`,

@@ -179,6 +179,35 @@ describe("a load balancer", () => {
   });
 });
 
+describe("the front door", () => {
+  const front = (props: LoadBalancerProps | undefined) => {
+    const made = cluster();
+    made.addLoadBalancer("front", props);
+    return synthesised(made);
+  };
+
+  it.each<[LoadBalancerProps | undefined, object]>([
+    [undefined, { https: {}, listeners: [{ port: 443 }] }],
+    [{ https: { email: "a@b.org" } }, { https: { email: "a@b.org" }, listeners: [{ port: 443 }] }],
+    [{ https: false }, { listeners: [{ port: 80 }] }],
+    [{ address: "node" }, { address: "node", https: {} }],
+    [{ errorAlert: false }, { error_alert: { enabled: false } }],
+  ])("with %j serves all domains on all addresses", (props, expected) => {
+    const resource = front(props);
+    expect(resource).toMatchObject({ serves_domains: true, address: "any", ...expected });
+    expect(resource).not.toHaveProperty("instances");
+    expect(resource?.["https"] === undefined).toBe(props?.https === false);
+  });
+
+  it.each<LoadBalancerProps>([
+    { servesDomains: true },
+    { listeners: [{ port: 80, service: "web" }] },
+  ])("is not one with %j, which gets no public address and no HTTPS", (props) => {
+    expect(front(props)).not.toHaveProperty("address");
+    expect(front(props)).not.toHaveProperty("https");
+  });
+});
+
 describe("domains", () => {
   it.each([
     [{}, 80],

@@ -21,11 +21,11 @@ import type { Size } from "./size";
 export interface Stats {
   /** Port on the nodes' addresses. */
   readonly port: number;
-  /** Login for the page, sent unencrypted. @default everybody may see it */
+  /** Login for the page, sent unencrypted. @default "admin" and the load balancer's `statsPassword` */
   readonly login?: { readonly user: string; readonly password: string };
 }
 
-/** Needs `domains`, `certificates` or the load balancer's `servesDomains`. */
+/** A load balancer that does not serve the domains of services needs `domains` or `certificates`. */
 export interface Https {
   /**
    * The cluster gets a certificate for them and renews it. They must lead to the load balancer.
@@ -59,44 +59,55 @@ export interface ErrorAlert {
 
 /** Limits on connections and requests. */
 interface Limits {
-  /** For connecting to an instance. @default 2000 */
+  /** For connecting to an instance. @default 3500 */
   readonly connectTimeoutMs?: number;
   /** For a client that is silent during a request. @default 60000 */
   readonly clientTimeoutMs?: number;
-  /** For an instance that is silent before or during its answer. @default 60000 */
+  /**
+   * For an instance that is silent before or during its answer. An instance that stops has as long to
+   * finish its open requests.
+   * @default 60000
+   */
   readonly serverTimeoutMs?: number;
   /** For silence in an event stream, a gRPC call, a WebSocket or a TCP session. @default one hour */
   readonly streamTimeoutMs?: number;
   /** How long an open connection waits for its next request. @default 10000 */
   readonly keepAliveTimeoutMs?: number;
-  /** Client connections of each instance. Further ones wait. @default 2000 */
+  /** Client connections at each port of an instance. Further ones wait. @default 2000 */
   readonly maxConnections?: number;
   /** Instances that are used of each service, at most 64. @default 32 */
   readonly maxServers?: number;
   /** For the URL and all headers of a request or an answer. @default about 15,000 */
   readonly maxHeaderBytes?: number;
-  /** How many other instances are tried after a failed connection or a missing answer. @default 3 */
+  /**
+   * How many other instances are tried after a failed connection or a missing answer.
+   * @default 1, or 3 for "tcp" and without `repeatRequests`
+   */
   readonly retries?: number;
   /**
    * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request
-   * that crashes one instance then crashes others, too.
+   * that crashes one instance then crashes a second one.
    * @default true
    */
   readonly repeatRequests?: boolean | Late;
 }
 
+/**
+ * Without `listeners` and `servesDomains`, the load balancer is the cluster's front door: it serves the
+ * `domains` of all services by HTTPS, on all addresses of every node.
+ */
 export interface LoadBalancerProps extends Limits {
-  /** Ports on which clients connect; at least one. */
-  readonly listeners: readonly Listener[];
+  /** Ports on which clients connect. @default one on the port of `https`, or else on port 80 */
+  readonly listeners?: readonly Listener[];
   /**
    * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it.
-   * @default none
+   * @default on for the front door, otherwise none
    */
-  readonly https?: Https;
+  readonly https?: Https | false;
   /**
    * Serves the `domains` of all services in the cluster, also those of other stacks, without a change
    * here. With `https`, each gets a certificate.
-   * @default false
+   * @default true without `listeners`
    */
   readonly servesDomains?: boolean;
   /** Logs all HTTP requests, with the clients' addresses. @default only failed requests are logged */
@@ -104,21 +115,21 @@ export interface LoadBalancerProps extends Limits {
   /**
    * Counts each service's HTTP requests, errors and response times, for `covey top`, the console and
    * Prometheus.
-   * @default true with `errorAlert` or `accessLog`
+   * @default true
    */
   readonly requestFigures?: boolean | Late;
   /**
    * Raises a standing problem, and so an alert, for a service whose requests keep failing with
    * status 500 or above.
-   * @default false
+   * @default true, unless `requestFigures` is false
    */
   readonly errorAlert?: boolean | ErrorAlert;
-  /** Number of instances, each on a different node. @default 1 */
+  /** Number of instances, each on a different node. @default 1, unless it runs `everywhere` */
   readonly instances?: number;
   /**
    * In place of `instances`: one instance on every node that meets the constraints, new nodes
    * included. Instances that already run stay when you switch to it.
-   * @default false
+   * @default true if it has HTTPS or serves domains, unless `instances` is set
    */
   readonly everywhere?: boolean | Late;
   /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0" */
@@ -127,7 +138,10 @@ export interface LoadBalancerProps extends Limits {
   readonly cpus?: number;
   /** Memory of each instance. @default 128 MiB */
   readonly memory?: Size;
-  /** Listen on the node's own address, or on all of its addresses. @default "node" */
+  /**
+   * Listen on the node's own address, or on all of its addresses.
+   * @default "any" for the front door, otherwise "node"
+   */
   readonly address?: "node" | "any";
   /**
    * HAProxy connects to each instance every second, in addition to the health checks that decide
@@ -147,21 +161,27 @@ export interface LoadBalancerProps extends Limits {
   readonly constraints?: readonly Constraint[];
 }
 
-/** A load balancer that serves the domains of services needs no listener of its own. */
-export interface DomainBalancerProps extends Omit<LoadBalancerProps, "listeners"> {
+/** The props of a load balancer that serves the domains of services. */
+export interface DomainBalancerProps extends LoadBalancerProps {
   /** As in `LoadBalancerProps`. */
   readonly servesDomains: true;
-  /** As in `LoadBalancerProps`. @default one on the port of `https`, or else on port 80 */
-  readonly listeners?: readonly Listener[];
 }
 
-export function withListeners(props: LoadBalancerProps | DomainBalancerProps): LoadBalancerProps {
+/** Props that say what the load balancer serves may be those of an internal one, and get no more. */
+export function withListeners(
+  props: LoadBalancerProps,
+): Omit<LoadBalancerConfig, "name" | "accessKey"> {
+  if (props.listeners === undefined && props.servesDomains === undefined) {
+    const { https = {}, address = "any" } = props;
+    return withListeners({ ...props, https, address, servesDomains: true });
+  }
   const { https, servesDomains } = props;
   const usual = servesDomains ? [{ port: https ? (https.port ?? 443) : 80 }] : [];
   return { ...props, listeners: props.listeners ?? usual };
 }
 
 export interface LoadBalancerConfig extends LoadBalancerProps {
+  readonly listeners: readonly Listener[];
   readonly name: string;
   /** Access to the cluster's API. */
   readonly accessKey: string;
@@ -170,9 +190,9 @@ export interface LoadBalancerConfig extends LoadBalancerProps {
 /** HAProxy on the nodes' own addresses, in front of services. Made by `Cluster.addLoadBalancer`. */
 export class LoadBalancer extends Construct {
   readonly name: string;
-  /** 1 if the load balancer runs `everywhere`. */
+  /** As in the props, or else 1. */
   readonly instances: number;
-  /** If Terraform knows the value only later, the engine's code for it. */
+  /** As in the props, or else false. If Terraform knows it only later, the engine's code for it. */
   readonly everywhere: boolean;
   /** A copy. */
   readonly listeners: readonly Listener[];
@@ -186,14 +206,13 @@ export class LoadBalancer extends Construct {
     this.instances = config.instances ?? 1;
     this.everywhere = (config.everywhere ?? false) as boolean;
     this.listeners = listOf(config.listeners);
-    this.#https = config.https;
+    this.#https = config.https === false ? undefined : config.https;
     checkInstances(this.name, config);
     checkPorts(this.name, config);
     const balancer = {
       name: this.name,
       cluster: config.accessKey,
-      ...((config.instances !== undefined || !this.everywhere) && { instances: this.instances }),
-      ...(this.everywhere && { everywhere: this.everywhere }),
+      ...given(config, "instances", "everywhere"),
       listeners: whenKnown(this.listeners, (known) =>
         known.map((one) => listenerConfig(config, one)),
       ),
@@ -222,6 +241,11 @@ export class LoadBalancer extends Construct {
   /** DNS name within the cluster. It resolves to the nodes with an instance. */
   get hostname(): string {
     return `${this.name}.service.consul`;
+  }
+
+  /** The password of the statistics page, given or generated. */
+  get statsPassword(): string {
+    return this.resource.statsPassword;
   }
 
   /** Ports of the listeners, in their order. */
@@ -278,6 +302,7 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
     ...given(config, "retries", "repeatRequests", "servesDomains"),
     ...given(config, "accessLog", "requestFigures"),
+    ...(errorAlert === false && { errorAlert: { enabled: false } }),
     ...(errorAlert && { errorAlert: errorAlert === true ? {} : errorAlert }),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),
     ...(https && { https: https as LoadBalancerHttps }),
@@ -310,7 +335,7 @@ function checkInstances(name: string, { instances, everywhere }: LoadBalancerPro
   );
 }
 
-function checkPorts(name: string, { listeners, stats }: LoadBalancerProps): void {
+function checkPorts(name: string, { listeners, stats }: LoadBalancerConfig): void {
   if (!holdsAny(listeners))
     throw new Error(`load balancer '${name}' has no listeners; add at least one`);
   const ports = isLate(listeners) ? [] : listeners.map(({ port }) => port);

@@ -49,7 +49,7 @@ async function start(name: string): Promise<string> {
     ...["run", "--detach", "--network", "host", "--stop-signal", "USR1", "--user", "0"],
     ...["--volume", `${folder}:/run/hand-over`, "--entrypoint", "sh"],
     ...Object.entries(environment).flatMap(([key, value]) => ["--env", `${key}=${value}`]),
-    ...[haproxyImage, "-c", haproxyProgram({ listeners: [] })],
+    ...[haproxyImage, "-c", haproxyProgram],
   ]);
   containers.push(id.trim());
   // HAProxy creates this file when it listens.

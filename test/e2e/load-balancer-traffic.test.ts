@@ -45,7 +45,6 @@ const balancing: Balancing = {
   server_timeout_ms: timeoutMs,
   keep_alive_timeout_ms: 10_000,
   drain_ms: 1000,
-  retries: 1,
   max_header_bytes: 32_768,
   stats: null,
   https: { port: ports.secure, http_port: ports.plain, domains: null, certificates: [own] },
@@ -210,7 +209,7 @@ describe.each([
   });
 
   it.each([
-    ["as often as `retries` says", address, 2],
+    ["once", address, 2],
     ["never without `repeat_requests`", secondAddress, 1],
   ])("repeats a request that ends its server %s", async (_, at, hit) => {
     crashes = 0;

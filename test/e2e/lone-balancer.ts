@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { certificateSecrets, secretsDirectory } from "@covey/agent/contract";
 import type { ExecSession, TaskExec } from "../../agent/src/ports/task-exec";
+import { routeVariables } from "../../provider/src/resources/load-balancer/as-service";
 import { usersSecret } from "../../provider/src/resources/load-balancer/balancing";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
 import { usersConfig } from "../../provider/src/resources/load-balancer/guards";
@@ -103,13 +104,14 @@ export class LoneBalancer {
       COVEY_SERVICE: balancing.name,
       COVEY_TASK_ID: `${balancing.name}.1.a`,
       COVEY_STATUS_TOKEN: "token",
+      ...routeVariables(balancing),
       ...requestLogVariables(balancing),
     };
     return [
       ...["run", "--detach", "--network", "host", "--dns", address, "--user", "0"],
       ...["--memory", "128m", "--volume", `${this.#secrets}:${secretsDirectory}:ro`],
       ...Object.entries(environment).flatMap(([key, value]) => ["--env", `${key}=${value}`]),
-      ...["--entrypoint", "sh", image, "-c", haproxyProgram(balancing)],
+      ...["--entrypoint", "sh", image, "-c", haproxyProgram],
     ];
   }
 }

@@ -1,3 +1,8 @@
+import {
+  errorAlertOf,
+  reportsVariable,
+  requestTimeoutMsOf,
+} from "../../../agent/src/model/requests";
 import { UNKNOWN } from "../../src/plugin";
 import { accessKey, clusterName, Driver } from "./driver";
 import type { Model } from "./driver";
@@ -102,11 +107,11 @@ test("the plan warns where the cluster has no place for it", async () => {
   expect(cluster.dryRuns).toMatchObject([{ name: "front", sharedPorts: [80] }]);
 });
 
-test("an import restores all settings", async () => {
+test("an import restores all settings but the passwords", async () => {
   const said = {
     ...config,
     instances: 2,
-    stats,
+    stats: { port: 8404 },
     constraints: [{ attribute: "edge", operator: "LIKE", value: "yes" }],
     stream_timeout_ms: 1000,
     retries: 0,
@@ -158,12 +163,59 @@ test("an existing one of the same name is not taken over", async () => {
   expect((await terraform.apply(config)).error).toMatch(/exists already/);
 });
 
-test("the password of the stats page is in no configuration, but in the environment", async () => {
+const secrets = (put: Model | undefined): string => JSON.stringify(put?.["provision"]);
+
+test("the password of the stats page is a secret, and in no variable", async () => {
   const made = await terraform.apply({ ...config, stats });
   expect(made.error).toBe("");
-  const { STATS_PASSWORD, ...rest } = env(cluster.puts[0]);
-  expect(STATS_PASSWORD).toBe("hunter 22");
-  expect(JSON.stringify(rest)).not.toContain("hunter");
+  expect(JSON.stringify(env(cluster.puts[0]))).not.toContain("hunter");
+  expect(secrets(cluster.puts[0])).toContain("user ops insecure-password hunter");
+  expect(await terraform.isSettled({ ...config, stats }, await terraform.read(made))).toBe(true);
+});
+
+test("a stats page without a login gets a generated one", async () => {
+  const said = { ...config, stats: { port: 8404 } };
+  const made = await terraform.apply(said);
+  const password = String(made.state?.["stats_password"]);
+  expect(password).toMatch(/^[0-9a-f]{32}$/);
+  expect(secrets(cluster.puts[0])).toContain(`user admin insecure-password ${password}`);
+  expect(JSON.stringify(env(cluster.puts[0]))).not.toContain(password);
+  expect(await terraform.isSettled(said, await terraform.read(made))).toBe(true);
+});
+
+const https = { domains: ["shop.example.org"] };
+
+test.each([
+  [{}, undefined],
+  [{ https }, true],
+  [{ serves_domains: true }, true],
+  [{ serves_domains: true, constraints: [{ attribute: "a", operator: "LIKE", value: "b" }] }, true],
+  [{ serves_domains: true, constraints: [{ attribute: "rack", operator: "UNIQUE" }] }, undefined],
+  [{ https, instances: 1 }, undefined],
+  [{ https, everywhere: false }, undefined],
+])("with %j, everywhere is %s and the address stays the node's", async (more, everywhere) => {
+  const said = { ...config, ...more };
+  const made = await terraform.apply(said);
+  expect(made.error).toBe("");
+  expect(cluster.puts[0]?.["everywhere"] === true).toBe(everywhere === true);
+  expect(made.state?.["haproxy_config"]).not.toContain("bind *");
+  expect(await terraform.isSettled(said, await terraform.read(made))).toBe(true);
+});
+
+test.each([
+  [{}, true, { percent: 2, minErrors: 10 }],
+  [{ error_alert: { percent: 0.5 } }, true, { percent: 0.5, minErrors: 10 }],
+  [{ error_alert: { enabled: false } }, true, undefined],
+  [{ request_figures: false }, false, undefined],
+  [{ listeners: [{ port: 80, mode: "tcp", service: "db" }] }, false, undefined],
+])("with %j it counts requests: %s, and alerts by %j", async (more, counts, alert) => {
+  const said = { ...config, ...more };
+  const made = await terraform.apply(said);
+  const variables = env(cluster.puts[0]);
+  expect(reportsVariable in variables).toBe(counts);
+  expect(errorAlertOf(variables)).toEqual(alert);
+  expect(requestTimeoutMsOf(variables)).toBe(60_000);
+  expect(await terraform.isSettled(said, await terraform.read(made))).toBe(true);
 });
 
 const listener = (rule: Model): Model => ({

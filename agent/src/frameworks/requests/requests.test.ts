@@ -31,7 +31,7 @@ class Site {
     deploy("v2", startMs - 60_000, "image", "provision.files"),
     deploy("v1", 0),
   ]);
-  attributes: object = { error_alert: { percent: 2, min_errors: 10 } };
+  attributes: object = {};
   master = this.elect();
 
   constructor() {
@@ -108,10 +108,10 @@ test("errors at another load balancer raise nothing", async () => {
   expect(await new Site().serve(200, 10, "inner")).toEqual([]);
 });
 
-test("without errorAlert the problem ends, and the master asks no node", async () => {
+test("with errorAlert: false the problem ends, and the master asks no node", async () => {
   const site = new Site();
   await site.serve(90, 10);
-  site.attributes = {};
+  site.attributes = { error_alert: { enabled: false } };
   site.asked.mockClear();
   expect(await site.serve(60, 10)).toEqual([]);
   expect(site.asked).not.toHaveBeenCalled();

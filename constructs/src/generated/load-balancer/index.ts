@@ -45,11 +45,11 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly drainMs?: number;
   /**
-  * Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: none.
+  * Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: on, unless `request_figures` is false.
   */
   readonly errorAlert?: LoadBalancerErrorAlert;
   /**
-  * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.
+  * In place of `instances`: one instance on every node that meets the constraints. Default: true with `https` or `serves_domains`, unless `instances` is set.
   */
   readonly everywhere?: boolean | cdktf.IResolvable;
   /**
@@ -73,7 +73,7 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly listeners: LoadBalancerListeners[] | cdktf.IResolvable;
   /**
-  * Maximum number of client connections per instance. Further ones wait.
+  * Maximum number of client connections at each port of an instance. Further ones wait.
   */
   readonly maxConnections?: number;
   /**
@@ -93,19 +93,19 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
-  * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes others, too. Default: true.
+  * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes a second one. Default: true.
   */
   readonly repeatRequests?: boolean | cdktf.IResolvable;
   /**
-  * Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true with `error_alert` or `access_log`.
+  * Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true.
   */
   readonly requestFigures?: boolean | cdktf.IResolvable;
   /**
-  * How many other instances are tried after a failed connection or a missing answer. Default: 3.
+  * How many other instances are tried after a failed connection or a missing answer. Default: 1, or 3 for `tcp` and without `repeat_requests`.
   */
   readonly retries?: number;
   /**
-  * Limit for an instance that is silent before or during its answer.
+  * Limit for an instance that is silent before or during its answer. An instance that stops has as long to finish its open requests.
   */
   readonly serverTimeoutMs?: number;
   /**
@@ -303,6 +303,10 @@ export class LoadBalancerConstraintsList extends cdktf.ComplexList {
 }
 export interface LoadBalancerErrorAlert {
   /**
+  * `false` raises no problem. Default: true.
+  */
+  readonly enabled?: boolean | cdktf.IResolvable;
+  /**
   * Fewer failed requests than this in five minutes are no problem.
   */
   readonly minErrors?: number;
@@ -318,6 +322,7 @@ export function loadBalancerErrorAlertToTerraform(struct?: LoadBalancerErrorAler
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    enabled: cdktf.booleanToTerraform(struct!.enabled),
     min_errors: cdktf.numberToTerraform(struct!.minErrors),
     percent: cdktf.numberToTerraform(struct!.percent),
   }
@@ -330,6 +335,12 @@ export function loadBalancerErrorAlertToHclTerraform(struct?: LoadBalancerErrorA
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    enabled: {
+      value: cdktf.booleanToHclTerraform(struct!.enabled),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
     min_errors: {
       value: cdktf.numberToHclTerraform(struct!.minErrors),
       isBlock: false,
@@ -366,6 +377,10 @@ export class LoadBalancerErrorAlertOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._enabled !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.enabled = this._enabled;
+    }
     if (this._minErrors !== undefined) {
       hasAnyValues = true;
       internalValueResult.minErrors = this._minErrors;
@@ -381,6 +396,7 @@ export class LoadBalancerErrorAlertOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._enabled = undefined;
       this._minErrors = undefined;
       this._percent = undefined;
     }
@@ -391,9 +407,26 @@ export class LoadBalancerErrorAlertOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._enabled = value.enabled;
       this._minErrors = value.minErrors;
       this._percent = value.percent;
     }
+  }
+
+  // enabled - computed: false, optional: true, required: false
+  private _enabled?: boolean | cdktf.IResolvable;
+  public get enabled() {
+    return this.getBooleanAttribute('enabled');
+  }
+  public set enabled(value: boolean | cdktf.IResolvable) {
+    this._enabled = value;
+  }
+  public resetEnabled() {
+    this._enabled = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get enabledInput() {
+    return this._enabled;
   }
 
   // min_errors - computed: true, optional: true, required: false
@@ -2197,7 +2230,7 @@ export interface LoadBalancerStats {
   */
   readonly port: number;
   /**
-  * User who may see the page; requires `password`. Default: everybody.
+  * User who may see the page; requires `password`. Default: `admin`, with a generated password.
   */
   readonly user?: string;
 }
@@ -2748,7 +2781,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._errorAlert.internalValue;
   }
 
-  // everywhere - computed: false, optional: true, required: false
+  // everywhere - computed: true, optional: true, required: false
   private _everywhere?: boolean | cdktf.IResolvable;
   public get everywhere() {
     return this.getBooleanAttribute('everywhere');
@@ -3027,6 +3060,11 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get statsInput() {
     return this._stats.internalValue;
+  }
+
+  // stats_password - computed: true, optional: false, required: false
+  public get statsPassword() {
+    return this.getStringAttribute('stats_password');
   }
 
   // stream_timeout_ms - computed: false, optional: true, required: false

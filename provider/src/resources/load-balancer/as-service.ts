@@ -11,12 +11,12 @@ import { configParts } from "./config-parts";
 import { domainListeners } from "./domains";
 import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
-import { haproxyProgram } from "./haproxy-program";
+import { haproxyProgram, roomCheck } from "./haproxy-program";
 import { keptText, readKept } from "./kept-attributes";
 import { ownCertificateSecret, readOwnCertificate } from "./own-certificates";
 import { portsOf } from "./ports";
 import { requestLogVariables } from "./request-log";
-import { statusTokenOf } from "./status-token";
+import { statsPasswordOf, statusTokenOf } from "./status-token";
 import type { LoadBalancerModel } from "./schema";
 
 /**
@@ -34,8 +34,6 @@ const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
 
 /** With a small share of a busy processor, HAProxy can take a minute until it listens. */
 const graceMs = 120_000;
-/** The grace period of releases up to 0.3.0. */
-const formerGraceMs = 15_000;
 
 const health: ServiceModel["health"] = {
   http: statusPath,
@@ -50,6 +48,24 @@ const health: ServiceModel["health"] = {
   min_failures: null,
   grace_ms: graceMs,
   max_failures: 3,
+  ...{ replace_after_ms: null },
+};
+
+/** A full port is no reason to replace an instance, which would cut all its connections. */
+const hasRoom: NonNullable<ServiceModel["problems"]>[number] = {
+  name: "connections",
+  check: {
+    kind: "command",
+    command: roomCheck,
+    port: "",
+    path: "/",
+    service: null,
+    headers: null,
+    interval_ms: 10_000,
+    timeout_ms: 5000,
+    min_successes: 1,
+    min_failures: 2,
+  },
 };
 
 /** The load balancer as a service of the cluster. */
@@ -57,8 +73,7 @@ export function asService(
   model: LoadBalancerModel,
   statusToken = statusTokenOf(model.cluster, model.name),
 ): ServiceModel {
-  const { stats, name, cluster, image, instances, everywhere, cpus, memory_mib, timeouts } = model;
-  const balancing = asDeployed(model, model.haproxy_config);
+  const { name, cluster, image, instances, everywhere, cpus, memory_mib, timeouts } = model;
   return {
     ...emptyService,
     id: model.id,
@@ -77,25 +92,26 @@ export function asService(
     shared_ports: portsOf(model),
     env: {
       [variables.attributes]: keptText(model),
-      ...configParts(haproxyConfig(balancing)),
+      ...configParts(haproxyConfig(model)),
+      [variables.program]: haproxyProgram,
       [variables.drainMs]: String(model.drain_ms),
-      ...(stats === null || stats.password === null
-        ? {}
-        : { [variables.password]: stats.password }),
       [variables.statusToken]: statusToken,
       ...routeVariables(model),
-      ...requestLogVariables(balancing),
+      ...requestLogVariables(model),
     },
     secrets: secretsOf(model),
     certificate: certificateOf(model),
     serves_domains: servingOf(model),
+    // The image's volumes hold nothing that must outlive an instance.
+    scratch: ["/"],
     health,
+    problems: [hasRoom],
     constraints: [...(everywhere ? [] : [oneOnEachNode]), ...(model.constraints ?? [])],
     // HAProxy ends by itself earlier, and much earlier without a successor (haproxy-program.sh).
     kill_grace_ms: lingersForMs + model.drain_ms,
     container: {
       ...noContainerOptions,
-      entrypoint: ["sh", "-c", haproxyProgram(balancing)],
+      entrypoint: ["sh", "-c", `eval "$${variables.program}"`],
       // Needed for ports below 1024 and for the hand-over directory; HAProxy then drops its other
       // rights.
       user: "0",
@@ -125,22 +141,12 @@ export function fromService(
     version: view.version,
     healthy: view.healthy,
   };
-  const logs = variables.requestLog in spec.env;
-  const read = { ...model, haproxy_config: haproxyConfig(logs ? model : withoutLog(model)) };
+  const read = {
+    ...model,
+    stats_password: statsPasswordOf(model),
+    haproxy_config: haproxyConfig(model),
+  };
   return isOurs(view, read) ? read : { ...model, haproxy_config: null };
-}
-
-/**
- * Releases up to 0.4.0 logged no requests, and the log would replace all instances. So a load
- * balancer stays without it until its program asks for it, or its configuration changes anyway.
- */
-export function asDeployed(model: LoadBalancerModel, config: string | null | undefined): Balancing {
-  if (model.access_log || model.request_figures || model.error_alert) return model;
-  return config === haproxyConfig(withoutLog(model)) ? withoutLog(model) : model;
-}
-
-function withoutLog(balancing: Balancing): Balancing {
-  return { ...balancing, lacksRequestLog: true };
 }
 
 /**
@@ -148,24 +154,7 @@ function withoutLog(balancing: Balancing): Balancing {
  * hand.
  */
 function isOurs(view: ServiceView, model: LoadBalancerModel): boolean {
-  return matches(view, keepingInstances(asService(model), view));
-}
-
-/**
- * Another grace would replace all instances. So a load balancer keeps the former grace until
- * another change replaces them anyway.
- */
-export function keepingInstances(
-  wanted: ServiceModel,
-  view: ServiceView | undefined,
-): ServiceModel {
-  if (view === undefined || wanted.health === null) return wanted;
-  const former = { ...wanted, health: { ...wanted.health, grace_ms: formerGraceMs } };
-  const { instances, everywhere, constraints } = serviceModel(view, former);
-  return matches(view, { ...former, instances, everywhere, constraints }) ? former : wanted;
-}
-
-function matches(view: ServiceView, wanted: ServiceModel): boolean {
+  const wanted = asService(model);
   return isDeepStrictEqual(serviceInput(serviceModel(view, wanted)), serviceInput(wanted));
 }
 
@@ -175,7 +164,7 @@ function secretsOf(model: LoadBalancerModel): ServiceModel["secrets"] {
     // The plan has refused a certificate that cannot be read.
     return [ownCertificateSecret(index), "pem" in read ? read.pem : ""];
   });
-  const users = usersConfig(model);
+  const users = usersConfig(model, statsPasswordOf(model));
   if (users !== "") secrets.push([usersSecret, users]);
   return secrets.length > 0 ? Object.fromEntries(secrets) : null;
 }

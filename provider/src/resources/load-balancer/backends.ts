@@ -94,7 +94,7 @@ const hashLines = [
 
 function httpLines({ service, sticky }: Backend, balancing: Balancing): string[] {
   return [
-    ...(balancing.repeat_requests === false ? [] : repeatLines),
+    ...(balancing.repeat_requests === false ? [] : repeatLines(balancing)),
     ...backendStreamLines(balancing),
     ...(sticky
       ? [
@@ -110,8 +110,15 @@ function httpLines({ service, sticky }: Backend, balancing: Balancing): string[]
 /**
  * A request that a server accepted but did not answer goes to another server if repeating it is
  * harmless. A request that never reached its server always does.
+ *
+ * The request may have crashed its server, so it is repeated only once. HAProxy counts both kinds of
+ * retry together. One also suffices for a dead node with several servers: its checks take all of them
+ * out within 3.2 s, before the default time-out of the first connection.
  */
-const repeatLines = [
-  "  retry-on conn-failure empty-response",
-  "  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }",
-];
+function repeatLines({ retries }: Balancing): string[] {
+  return [
+    `  retries ${retries ?? 1}`,
+    "  retry-on conn-failure empty-response",
+    "  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }",
+  ];
+}

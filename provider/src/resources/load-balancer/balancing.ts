@@ -23,9 +23,7 @@ export interface Balancing {
   readonly serves_domains?: boolean | null;
   readonly access_log?: boolean | null;
   readonly request_figures?: boolean | null;
-  readonly error_alert?: object | null;
-  /** No attribute: an earlier release has deployed it (`asDeployed`). */
-  readonly lacksRequestLog?: boolean;
+  readonly error_alert?: { readonly enabled?: boolean | null } | null;
 }
 
 export interface Https {
@@ -89,9 +87,9 @@ export const lingersForMs = 4 * 3_600_000;
 export const variables = {
   config: "HAPROXY_CONFIG",
   drainMs: "HAPROXY_DRAIN_MS",
-  /** The program of the request log, which is too long for a word of the entrypoint. */
+  /** The instance's program and that of its request log are too long for a word of the entrypoint. */
+  program: "HAPROXY_PROGRAM",
   requestLog: "HAPROXY_REQUEST_LOG",
-  password: "STATS_PASSWORD",
   statusToken: balancerStatus.tokenVariable,
   /** Set by the instance's program, from the secrets that the cluster has added. */
   thumbprint: "COVEY_ACME_THUMBPRINT",
@@ -109,3 +107,6 @@ export const statusPath = "/healthz";
 
 /** The secret with the users and passwords of basic authentication. */
 export const usersSecret = "users.cfg";
+
+/** The user of the statistics page, unless the program names one. */
+export const statsUser = "admin";

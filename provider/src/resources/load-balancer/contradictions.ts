@@ -48,7 +48,8 @@ function withoutDomainListener(https: Judged["https"]): Contradiction {
 }
 
 function ofErrorAlert(judged: Judged): Contradiction[] {
-  if (!judged.error_alert || (logsRequests(judged) && judged.request_figures !== false)) return [];
+  if (!judged.error_alert || judged.error_alert.enabled === false) return [];
+  if (logsRequests(judged) && judged.request_figures !== false) return [];
   const detail =
     judged.request_figures === false
       ? "error_alert needs request figures, but request_figures is false: remove one of the two."
@@ -174,7 +175,7 @@ function ofStats(stats: Judged["stats"]): Contradiction[] {
     {
       path: ["stats", missing],
       summary: "Incomplete login",
-      detail: `stats.${given} is set, but stats.${missing} is not: set both, or neither for a page that everybody may see.`,
+      detail: `stats.${given} is set, but stats.${missing} is not: set both, or neither for a generated login.`,
     },
   ];
 }

@@ -8,7 +8,7 @@ import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
 import { protocolLines, trustLines, usedHttps } from "./trust-proxy";
-import { logsRequests, requestLogLines } from "./request-log";
+import { requestLogLines } from "./request-log";
 import { matchLines, routeLines } from "./rules";
 import { frontendStreamLines } from "./streams";
 import { challengeLine, redirectLine, tlsSection, withCertificate } from "./tls";
@@ -20,6 +20,15 @@ const compressedTypes = [
   ...["text/html", "text/plain", "text/css", "text/csv", "text/xml", "text/javascript"],
   ...["application/javascript", "application/json", "application/xml", "image/svg+xml"],
 ];
+
+/** Clients never take these, so a full load balancer still answers its health check. */
+const ownConnections = { status: 100, stats: 20 };
+
+/** The sum of all frontends' limits. A lower limit of the process would let one starve another. */
+export function allConnections(balancing: Balancing): number {
+  const { status, stats } = ownConnections;
+  return frontendsOf(balancing).length * balancing.max_connections + status + stats;
+}
 
 /** Name of the backend for unmatched requests. Backends of services have a dot in their names. */
 const noRule = "no-rule";
@@ -36,6 +45,7 @@ export function frontendSections(balancing: Balancing): string[][] {
     [
       `frontend ${statusPort}`,
       `  bind "\${HOST}:\${PORT_${statusPort.toUpperCase()}}"`,
+      `  maxconn ${ownConnections.status}`,
       "  mode http",
       "  option dontlog-normal",
       `  monitor-uri ${statusPath}`,
@@ -124,16 +134,17 @@ function headLines(
 ): string[] {
   const mode = kind === "redirect" ? "http" : listener.mode;
   const { accept_proxy: proxies } = listener;
-  const isLogged = mode === "http" && logsRequests(balancing);
+  const isLogged = mode === "http";
   return [
     `frontend port-${port}`,
     `  bind ${bind}`,
+    `  maxconn ${balancing.max_connections}`,
     `  mode ${mode}`,
-    ...(isLogged ? [] : [`  option ${mode}log`]),
     // On a connection that waits for its next request, HAProxy answers that request before closing,
     // also while it stops.
-    ...(mode === "http" ? ["  option idle-close-on-response"] : []),
-    ...(isLogged ? [] : ["  option dontlog-normal"]),
+    ...(isLogged
+      ? ["  option idle-close-on-response"]
+      : ["  option tcplog", "  option dontlog-normal"]),
     ...(proxies
       ? [...addressLines("proxy", proxies), "  tcp-request connection expect-proxy layer4 if proxy"]
       : []),
@@ -184,16 +195,17 @@ const noInstanceSection = [
   answerLine(503, "the service of this domain has no ready instance"),
 ];
 
-function statsSection({ port, user }: Stats, host: string): string[] {
+function statsSection({ port }: Stats, host: string): string[] {
   return [
     "frontend stats",
     `  bind ${host}:${port}`,
+    `  maxconn ${ownConnections.stats}`,
     "  mode http",
     "  option dontlog-normal",
+    "  http-request auth realm stats unless { http_auth(stats) }",
     "  stats enable",
     "  stats uri /",
     "  stats hide-version",
     "  stats refresh 5s",
-    ...(user === null ? [] : [`  stats auth "${user}:\${${variables.password}}"`]),
   ];
 }

@@ -1,4 +1,5 @@
 /** Allow lists, basic authentication and request limits. */
+import { statsUser } from "./balancing";
 import type { Balancing, Guards, Listener } from "./balancing";
 import { addressLines, word } from "./config-words";
 
@@ -99,8 +100,13 @@ export function rateSections({ listeners }: Balancing): string[][] {
  * The part of the configuration that holds passwords; empty if there are none. They are not hashed,
  * because HAProxy would compute the hash again for every request.
  */
-export function usersConfig({ listeners }: Balancing): string {
-  const lines = listeners.flatMap(scopesOf).flatMap(({ name, guards: { users } }) => {
+export function usersConfig(
+  { listeners, stats }: Balancing,
+  statsPassword = stats?.password,
+): string {
+  const ofStats = statsPassword ? { users: { [stats?.user ?? statsUser]: statsPassword } } : {};
+  const scopes: Scope[] = [...listeners.flatMap(scopesOf), { name: "stats", guards: ofStats }];
+  const lines = scopes.flatMap(({ name, guards: { users } }) => {
     if (!users) return [];
     const logins = Object.entries(users).map(
       ([user, password]) => `  user ${user} insecure-password ${word(Buffer.from(password))}`,

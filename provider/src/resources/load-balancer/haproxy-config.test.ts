@@ -175,17 +175,36 @@ describe("the configuration of HAProxy", () => {
   it("leaves the password of the stats page out of the text", () => {
     const stats = { port: 8404, user: "ops", password: 'a"b c' };
     const lines = section(config({ stats }), "frontend stats");
-    expect(lines).toContain('stats auth "ops:${STATS_PASSWORD}"');
     expect(lines.join()).not.toContain('a"b');
-    expect(config({ stats: { port: 8404, user: null, password: null } })).not.toContain(
-      "stats auth",
-    );
+    for (const one of [stats, { port: 8404, user: null, password: null }])
+      expect(config({ stats: one })).toContain("auth realm stats unless { http_auth(stats) }");
+  });
+
+  it("has room for its status port while all other ports are full", () => {
+    const https = { port: 443, http_port: 80, domains: ["a.org"], certificates: null };
+    const listeners = [listener(), listener({ port: 81, mode: "tcp" })];
+    const text = config({ listeners, https, stats: { port: 1, user: null, password: null } });
+    const [all, ...each] = Array.from(text.matchAll(/maxconn (\d+)/g), ([, most]) => Number(most));
+    expect(each).toEqual([2000, 2000, 2000, 100, 20]);
+    expect(all).toBe(6120);
+  });
+
+  it.each([
+    [{}, "retries 1"],
+    [{ retries: 2 }, "retries 2"],
+    [{ repeat_requests: false }, "retries 3"],
+  ])("with %j, rules and domains have %s", (changes, line) => {
+    const text = config({ ...changes, serves_domains: true });
+    const last = (...heads: string[]) =>
+      heads.flatMap((head) => section(text, head)).findLast((one) => one.startsWith("retries"));
+    expect(last("defaults", "backend web.http.roundrobin")).toBe(line);
+    expect(last("defaults routes")).toBe(line);
   });
 
   it("says the numbers it is given", () => {
     const text = config({ cpus: 2.5, address: "any", check: false, drain_ms: 5000 });
     expect(section(text, "global")).toEqual(
-      expect.arrayContaining(["nbthread 3", "maxconn 2000", "hard-stop-after 14400000ms"]),
+      expect.arrayContaining(["nbthread 3", "hard-stop-after 14400000ms"]),
     );
     expect(section(text, "frontend port-80")).toContain("bind *:80");
     expect(section(text, "backend web.http.roundrobin").join()).not.toContain("consul check");

@@ -3,7 +3,7 @@ import { backendSections, checkOptions, routeSettings } from "./backends";
 import { lingersForMs } from "./balancing";
 import type { Balancing } from "./balancing";
 import { domainListeners, versionLines } from "./domains";
-import { frontendSections } from "./frontends";
+import { allConnections, frontendSections } from "./frontends";
 import { rateSections } from "./guards";
 import { streamTimeout } from "./streams";
 import { tlsGlobalLines } from "./tls";
@@ -37,7 +37,9 @@ function globalSection(balancing: Balancing): string[] {
     "  group haproxy",
     "  chroot /var/lib/haproxy",
     `  nbthread ${Math.ceil(Math.min(balancing.cpus, 64))}`,
-    `  maxconn ${balancing.max_connections}`,
+    `  maxconn ${allConnections(balancing)}`,
+    // With many ports the sum may pass the container's limit on open files, which is seldom reached.
+    "  no strict-limits",
     ...headerLimitLines(balancing),
     `  hard-stop-after ${lingersForMs}ms`,
     // The successor gets the listening sockets through it.

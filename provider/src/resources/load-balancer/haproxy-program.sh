@@ -7,6 +7,8 @@
 # while the direct successor listens. Without a successor, or once that one was replaced too, it
 # takes at most HAPROXY_DRAIN_MS. TERM ends at once.
 set -eu
+. ./open-request-log.sh
+. ./take-routes.sh
 hand_over=/run/hand-over/covey-haproxy.$(printf %s "$HOST/$COVEY_SERVICE" | md5sum | cut -c1-32)
 work=/run/covey-haproxy
 export COVEY_ADMIN_SOCKET="$hand_over/${COVEY_TASK_ID##*.}.sock" COVEY_STATE_FILE="$work/state"
@@ -17,6 +19,7 @@ mkdir -p -m 700 "$hand_over"
 . ./config-parts.sh
 print_config >"$work/haproxy.cfg"
 echo 1 >"$COVEY_STATE_FILE"
+ln -sf "$COVEY_ADMIN_SOCKET" "$ADMIN_LINK"
 
 cd "$SECRETS" 2>/dev/null || cd "$work"
 set -- -f "$work/haproxy.cfg"
@@ -57,8 +60,7 @@ find_predecessor() {
   done
 }
 
-# Only a load balancer that serves domains gets the lines about routes (haproxy-program.ts).
-set -- "$@" -f "$ROUTES/$ROUTES_BACKENDS"
+if serves_domains; then set -- "$@" -f "$ROUTES/$ROUTES_BACKENDS"; fi
 take_routes "$@"
 haproxy -c -q "$@"
 warm_up "$@"
@@ -66,10 +68,11 @@ take_routes "$@"
 find_predecessor
 if [ -n "$predecessor" ]; then
   echo "covey: takes over from $predecessor"
-  haproxy -db "$@" -x "$predecessor" &
-else
-  haproxy -db "$@" &
+  set -- "$@" -x "$predecessor"
 fi
+# HAProxy closes its own socket when it stops listening. Through a master process, the agent can still
+# ask which requests it is finishing.
+haproxy -W -db -S "$MASTER_SOCKET,mode,600" "$@" &
 child=$!
 
 # Succeeds while the next instance after this one listens. Sockets are as old as their instances.

@@ -26,7 +26,7 @@ const names = [
 
 type Kept = Pick<LoadBalancerModel, (typeof names)[number] | keyof typeof noOptions | "https">;
 
-/** Attributes that version 0.1.0 did not have. They are kept only if they are set. */
+/** These attributes are kept only if they are set. */
 export const noOptions = {
   stream_timeout_ms: null,
   max_header_bytes: null,
@@ -80,7 +80,7 @@ export function readKept(spec: ServiceView["spec"], state: LoadBalancerModel): K
   return {
     ...noOptions,
     ...found,
-    stats: stats && { ...stats, password: spec.env[variables.password] ?? null },
+    stats: stats && { ...stats, password: state.stats?.password ?? null },
     listeners: listeners.map((listener, index) => {
       const prior = state.listeners[index];
       const rules = listener.rules?.map((rule, at) => withUsers(rule, prior?.rules?.[at]));

@@ -1,10 +1,9 @@
-import { type Claim, claimsOf, formatTime, type ServiceView } from "@covey/agent/contract";
+import { type Claim, claimsOf, formatTime } from "@covey/agent/contract";
 import { isUnknown, PluginError, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, OperationContext, PlanRequest, WriteContext } from "../../plugin";
-import { accessOf, persist, withCluster } from "../cluster-client";
+import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster, takeBack } from "../declared";
 import { allKnown } from "../known";
-import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import {
   deadlineOf,
@@ -14,8 +13,9 @@ import {
   settleService,
 } from "../service/operations";
 import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
+import { contradictingEverywhere } from "../service/rules";
 import { isUnfinished } from "../service/unfinished";
-import { asDeployed, asService, fromService, keepingInstances } from "./as-service";
+import { asService, fromService } from "./as-service";
 import { type Balancing, variables } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
@@ -24,6 +24,7 @@ import { noOptions } from "./kept-attributes";
 import { readOwnCertificate } from "./own-certificates";
 import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
+import { statsPasswordOf } from "./status-token";
 
 type Write = WriteContext<typeof loadBalancerSchema, ProviderData>;
 type Terms = Omit<Settling, "wasPut">;
@@ -56,13 +57,7 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
     await followCluster(service, context, { plan, state, deadline });
-    const access = accessOf(plan.cluster);
-    const current = await withCluster(access, (client) =>
-      told(`Service '${plan.name}' could not be saved`, () =>
-        persist(deadline, () => client.findService(plan.name)),
-      ),
-    );
-    return settle(context, plan, { access, deadline }, current);
+    return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
   delete: (context, state) =>
@@ -105,25 +100,44 @@ function reportContradictions(
 
 async function planLoadBalancer(
   context: DeferrableContext<ProviderData>,
-  { planned, prior }: PlanRequest<typeof loadBalancerSchema>,
+  request: PlanRequest<typeof loadBalancerSchema>,
 ): Promise<LoadBalancerPlan> {
+  const { prior } = request;
+  const planned = { ...request.planned, everywhere: everywhereOf(request.config) };
   reportContradictions(context, planned);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   const { version, healthy } = planned;
   const decided = { id: "", cluster: "", haproxy_config: "", version: "", healthy: 0 };
-  const said = { ...planned, ...decided };
+  const said = { ...planned, ...decided, stats_password: null };
   const known = allKnown(said) ? said : undefined;
-  const config = known ? checkedConfig(asDeployed(known, prior?.haproxy_config)) : UNKNOWN;
+  const config = known ? checkedConfig(known) : UNKNOWN;
   if (known) warnOfExpiry(context, known);
   if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
-  const changes = prior === undefined || prior.haproxy_config !== config || isUnfinished(context);
+  const isSame = prior?.haproxy_config === config && prior.everywhere === planned.everywhere;
+  const changes = !isSame || isUnfinished(context);
   return {
     ...planned,
     id,
     haproxy_config: config,
+    stats_password: plannedPassword(planned),
     ...(changes ? { version: UNKNOWN, healthy: UNKNOWN } : { version, healthy }),
   };
+}
+
+/** DNS records name the nodes of a load balancer with domains, so its instances must not wander. */
+function everywhereOf(config: LoadBalancerPlan): LoadBalancerPlan["everywhere"] {
+  const { everywhere, instances, https, serves_domains, constraints } = config;
+  if (everywhere !== null || typeof instances === "number") return everywhere;
+  if (https === null && (serves_domains ?? false) === false) return null;
+  if (isUnknown(https) || !allKnown({ instances, serves_domains, constraints })) return UNKNOWN;
+  return contradictingEverywhere({ everywhere: true, constraints }).length === 0 ? true : null;
+}
+
+function plannedPassword({ cluster, name, stats }: LoadBalancerPlan) {
+  const known = { cluster, name, stats };
+  if (stats === null) return null;
+  return allKnown(known) ? statsPasswordOf(known) : UNKNOWN;
 }
 
 export function claimsOfBalancer(planned: LoadBalancerPlan): Claim[] {
@@ -143,8 +157,8 @@ async function warnOfRoom(
   planned: LoadBalancerModel,
   prior: LoadBalancerModel | undefined,
 ): Promise<void> {
-  const config = haproxyConfig(asDeployed(planned, prior?.haproxy_config));
-  const next = asService({ ...planned, haproxy_config: config });
+  const config = haproxyConfig(planned);
+  const next = asService(planned);
   await warnWhereNoPlace(context, next, prior && asService(prior));
   if (prior?.name !== planned.name) return;
   if (prior.haproxy_config !== config || prior.image !== planned.image)
@@ -185,16 +199,16 @@ async function settle(
   context: Write,
   plan: LoadBalancerModel,
   terms: Terms,
-  current?: ServiceView,
 ): Promise<LoadBalancerModel> {
   const [wrong] = contradictions(plan);
   if (wrong) throw new PluginError(wrong.summary, wrong.detail, wrong.path);
   const made = {
     ...plan,
     id: declaredId(terms.access, plan.name),
-    haproxy_config: checkedConfig(asDeployed(plan, plan.haproxy_config)),
+    haproxy_config: checkedConfig(plan),
+    stats_password: statsPasswordOf(plan),
   };
-  const view = await settleService(context, keepingInstances(asService(made), current), {
+  const view = await settleService(context, asService(made), {
     ...terms,
     wasPut: ({ version, healthy }) => context.saveState({ ...made, version, healthy }),
   });
@@ -236,6 +250,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   keep_alive_timeout_ms: 0,
   drain_ms: 0,
   stats: null,
+  stats_password: null,
   https: null,
   constraints: null,
   timeouts: null,

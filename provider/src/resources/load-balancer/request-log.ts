@@ -4,13 +4,13 @@ import { withVariables } from "../../connection";
 import { type Balancing, variables } from "./balancing";
 import scripts from "./generated.json";
 
-export function logsRequests(balancing: Pick<Balancing, "lacksRequestLog" | "listeners">): boolean {
+export function logsRequests({ listeners }: Pick<Balancing, "listeners">): boolean {
   // Terraform validates before `mode` has its default.
-  return !balancing.lacksRequestLog && balancing.listeners.some(({ mode }) => mode !== "tcp");
+  return listeners.some(({ mode }) => mode !== "tcp");
 }
 
-function countsRequests({ request_figures, error_alert, access_log }: Balancing): boolean {
-  return request_figures ?? Boolean(error_alert ?? access_log);
+function countsRequests({ request_figures }: Balancing): boolean {
+  return request_figures !== false;
 }
 
 const socket = "/run/covey-requests.sock";

@@ -57,7 +57,12 @@ export const loadBalancerSchema = {
       validators: whole(0, 1000),
       description: "Number of instances, each on a different node.",
     }),
-    everywhere: ofService.everywhere,
+    everywhere: bool({
+      optional: true,
+      computed: true,
+      description:
+        "In place of `instances`: one instance on every node that meets the constraints. Default: true with `https` or `serves_domains`, unless `instances` is set.",
+    }),
     cpus: number({
       optional: true,
       default: 0.5,
@@ -85,10 +90,11 @@ export const loadBalancerSchema = {
     request_figures: bool({
       optional: true,
       description:
-        "Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true with `error_alert` or `access_log`.",
+        "Count each service's HTTP requests, errors and response times, for `covey top`, the console and Prometheus. Default: true.",
     }),
     error_alert: single(
       {
+        enabled: bool({ optional: true, description: "`false` raises no problem. Default: true." }),
         percent: number({
           optional: true,
           default: usualErrorAlert.percent,
@@ -105,7 +111,7 @@ export const loadBalancerSchema = {
       {
         optional: true,
         description:
-          "Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: none.",
+          "Raise the problem `requests-fail` for a service whose requests keep failing with status 500 or above. Default: on, unless `request_figures` is false.",
       },
     ),
     address: string({
@@ -132,7 +138,8 @@ export const loadBalancerSchema = {
       optional: true,
       default: 2000,
       validators: whole(1, 1_000_000),
-      description: "Maximum number of client connections per instance. Further ones wait.",
+      description:
+        "Maximum number of client connections at each port of an instance. Further ones wait.",
     }),
     max_header_bytes: number({
       optional: true,
@@ -144,14 +151,14 @@ export const loadBalancerSchema = {
       optional: true,
       validators: whole(0, 10),
       description:
-        "How many other instances are tried after a failed connection or a missing answer. Default: 3.",
+        "How many other instances are tried after a failed connection or a missing answer. Default: 1, or 3 for `tcp` and without `repeat_requests`.",
     }),
     repeat_requests: bool({
       optional: true,
       description:
-        "Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes others, too. Default: true.",
+        "Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes a second one. Default: true.",
     }),
-    connect_timeout_ms: milliseconds(2000, day, "Limit for connecting to an instance."),
+    connect_timeout_ms: milliseconds(3500, day, "Limit for connecting to an instance."),
     client_timeout_ms: milliseconds(
       60_000,
       day,
@@ -160,7 +167,7 @@ export const loadBalancerSchema = {
     server_timeout_ms: milliseconds(
       60_000,
       day,
-      "Limit for an instance that is silent before or during its answer.",
+      "Limit for an instance that is silent before or during its answer. An instance that stops has as long to finish its open requests.",
     ),
     stream_timeout_ms: number({
       optional: true,
@@ -190,7 +197,8 @@ export const loadBalancerSchema = {
           validators: [
             stringMatches(/^[A-Za-z0-9._-]{1,64}$/, "1 to 64 of a-z, A-Z, 0-9, '.', '_' and '-'"),
           ],
-          description: "User who may see the page; requires `password`. Default: everybody.",
+          description:
+            "User who may see the page; requires `password`. Default: `admin`, with a generated password.",
         }),
         password: string({
           optional: true,
@@ -207,6 +215,11 @@ export const loadBalancerSchema = {
       },
       { optional: true, description: "HAProxy's own statistics page. Default: none." },
     ),
+    stats_password: string({
+      computed: true,
+      sensitive: true,
+      description: "The password of the statistics page, given or generated.",
+    }),
     constraints: ofService.constraints,
     timeouts: serviceTimeouts,
     haproxy_config: string({

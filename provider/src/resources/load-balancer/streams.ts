@@ -1,4 +1,5 @@
 /** Event streams and gRPC calls may be silent for as long as WebSockets and TCP sessions. */
+import { streamNiceness } from "@covey/agent/contract";
 import type { Balancing } from "./balancing";
 import { sinceVersion3 } from "./config-words";
 
@@ -7,6 +8,7 @@ export function streamTimeout({ stream_timeout_ms: timeoutMs }: Balancing): stri
 }
 
 const isStream = "{ var(txn.stream) -m bool }";
+const isEventStream = "{ res.hdr(content-type) -m beg text/event-stream }";
 
 /**
  * A browser's EventSource accepts nothing but events, and may wait long for the answer's head. Other
@@ -17,6 +19,8 @@ export function frontendStreamLines(balancing: Balancing): string[] {
   return [
     "  http-request set-var(txn.stream) bool(1) if { req.fhdr(accept) -i text/event-stream } || { req.hdr(content-type) -m beg application/grpc }",
     ...sinceVersion3([`  http-request set-timeout client ${timeout} if ${isStream}`]),
+    // The instance's stop waits for no such answer, which never ends by itself.
+    `  http-response set-nice ${streamNiceness} if ${isEventStream}`,
   ];
 }
 
@@ -24,8 +28,6 @@ export function backendStreamLines(balancing: Balancing): string[] {
   const timeout = streamTimeout(balancing);
   return [
     `  http-request set-timeout server ${timeout} if ${isStream}`,
-    ...sinceVersion3([
-      `  http-response set-timeout server ${timeout} if { res.hdr(content-type) -m beg text/event-stream }`,
-    ]),
+    ...sinceVersion3([`  http-response set-timeout server ${timeout} if ${isEventStream}`]),
   ];
 }

@@ -1,8 +1,10 @@
 # shellcheck shell=sh
+serves_domains() { [ -n "${HAPROXY_ROUTE_OPTIONS:-}" ]; }
+
 # Takes the newest files that the node's agent has left for the domains of services, and waits if
 # there are none yet. Its arguments are HAProxy's. The agent then follows up by the runtime API.
 take_routes() {
-  ln -sf "$COVEY_ADMIN_SOCKET" "$ROUTES.sock"
+  serves_domains || return 0
   until mv "$ROUTES.new" "$ROUTES.taken" 2>/dev/null; do
     [ ! -d "$ROUTES" ] || return 0
     sleep 0.05
