@@ -257,7 +257,13 @@ class DockerContainers implements Containers, ImageFolders {
   }
 
   async retire(id: string): Promise<void> {
-    await this.kept.retire(id);
+    try {
+      await this.kept.retire(id);
+    } catch (error) {
+      // A rename needs room on the disk, and a removal makes some.
+      if (!/no space left on device|disk quota exceeded/i.test(String(error))) throw error;
+      await this.remove(id);
+    }
     await this.files.removed(id);
   }
 
