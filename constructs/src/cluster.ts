@@ -285,9 +285,7 @@ export class Cluster extends DeployTarget {
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
-    // Both are equal until the first rotation, and a provider of version 0.2.0 has no seed.
-    const seed = this.resource.secretsVersionInput === undefined ? "token" : "seed";
-    return Fn.sha256(`${purpose}:${this.resource[seed]}`);
+    return Fn.sha256(`${purpose}:${this.resource.seed}`);
   }
 
   /**

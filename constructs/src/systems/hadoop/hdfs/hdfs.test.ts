@@ -156,7 +156,7 @@ describe("HDFS", () => {
       failover: ["journalnode", "namenode", "datanode"].map((kind) => digestOf("failover", kind)),
     }).toEqual({
       small: ["ccf858f06c80", "f430052b4b2b"],
-      failover: ["827e4b000d9b", "3449988dc6d1", "93da9e1365b5"],
+      failover: ["827e4b000d9b", "c8a5f90e2e44", "93da9e1365b5"],
     });
   });
 
