@@ -49,7 +49,7 @@ function addProduction(): void {
     ...release,
     ...migration,
     env: { ...env, TABLE: shop.job.table },
-    memory: Size.mebibytes(shop.job.memoryMib),
+    memoryLimit: Size.mebibytes(shop.job.memoryMib),
   });
   const service = { ...release, ...server, beforeUpdate: migrate };
   const web = cluster.addService("web", { ...service, instances: shop.instances });
