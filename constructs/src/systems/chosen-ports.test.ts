@@ -1,11 +1,11 @@
 /** The agent knows the systems by their containers, so a change of those must not open a port. */
-import { chosenPortsOf } from "../../../agent/src/node/firewall/chosen-ports";
+import { chosenPortsOf } from "../../../agent/src/model/node/chosen-ports";
 import { type Resource, synthesized } from "../../test/synthesized";
 
 type Marks = Parameters<typeof chosenPortsOf>[0];
 
 const chosenBy = ({ env = {}, container }: Partial<Resource>): string =>
-  chosenPortsOf({ env, container: container as Marks["container"] }, true).join();
+  chosenPortsOf({ env, container: container as Marks["container"] }).join();
 
 const [ofCeph, ofBrokers] = ["6800-7568", "6000-6500,35672-35682"];
 

@@ -43,8 +43,6 @@ export interface FirewallOptions extends FirewallTerms {
    * The other nodes may have no firewall yet, and so they do not knock. 0: the node is new.
    */
   readonly learnMs: number;
-  /** Also closes the ports of RabbitMQ's plugins, at which older programs may have outside clients. */
-  readonly closesPlugins?: boolean;
 }
 
 /** The node that the firewall protects. */
@@ -223,7 +221,7 @@ export class Firewall implements TaskFirewall {
     const areKnown = tasks !== undefined || facts.taskBridges.length === 0;
     return {
       nodes,
-      ports: tasks ? taskPortsOf(tasks, this.options.closesPlugins) : facts.ports,
+      ports: tasks ? taskPortsOf(tasks) : facts.ports,
       bridges: bridges ? devicesOf(bridges) : facts.bridges,
       taskBridges: areKnown && ofTasks ? devicesOf(ofTasks) : facts.taskBridges,
     };

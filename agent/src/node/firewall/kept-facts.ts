@@ -1,9 +1,9 @@
+import { isChoice } from "../../model/node/chosen-ports";
 import { errorMessage } from "../../model/error-message";
 import { firewall } from "../../model/node/firewall";
 import type { Disk } from "../../ports/disk";
 import type { PacketTable } from "../../ports/firewall";
 import type { Log } from "../../ports/log";
-import { isChoice } from "./chosen-ports";
 import type { FirewallFacts } from "./rules";
 
 export const noFacts: FirewallFacts = {

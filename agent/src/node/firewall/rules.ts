@@ -1,8 +1,8 @@
 import { linkRange } from "../../model/link-address";
+import { ephemeral } from "../../model/node/chosen-ports";
 import { clusterNetwork } from "../../model/node/cluster-network";
 import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
 import { wireguard } from "../../model/node/wireguard";
-import { ephemeral } from "./chosen-ports";
 import type { TaskPorts } from "./task-ports";
 
 /** The part of the rules that the node's configuration decides. */

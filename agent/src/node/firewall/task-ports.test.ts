@@ -88,9 +88,10 @@ it("does not take a user's own Spark, RabbitMQ or Ceph for Covey's", () => {
   expect(taskPortsOf([task({ network: "host", env })]).chosen).toBeUndefined();
 });
 
-it("leaves the ports of RabbitMQ's plugins to outside clients, unless it is told to close them", () => {
+it("closes the ports of a broker that 0.5.0 has launched, and takes a declaration in their place", () => {
   const env = { BROKERS: "3", ERL_EPMD_PORT: "4369", PLUGINS: "rabbitmq_mqtt" };
-  const brokers = [task({ network: "host", env })];
-  expect(taskPortsOf(brokers).chosen).toEqual(["35672-35682", "6000-6500"]);
-  expect(taskPortsOf(brokers, true).chosen).toContain("1883");
+  const chosenWith = (more: object) =>
+    taskPortsOf([task({ network: "host", env: { ...env, ...more } })]).chosen;
+  expect(chosenWith({})).toEqual(["1883", "35672-35682", "6000-6500"]);
+  expect(chosenWith({ COVEY_CHOSEN_PORTS: "7000-7001" })).toEqual(["7000-7001"]);
 });

@@ -1,7 +1,7 @@
-import { balancerAttributesVariable } from "../../model/node/firewall";
+import { chosenPortsOf } from "../../model/node/chosen-ports";
+import { listenersOf } from "../../model/node/firewall";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
 import { publicSharedPortsOf, sharedPortsOf } from "../../model/task/task-labels";
-import { chosenPortsOf } from "./chosen-ports";
 
 /** The ports of a node's tasks. Each list is sorted. */
 export interface TaskPorts {
@@ -21,7 +21,7 @@ export interface TaskPorts {
  * A port is open only if all live tasks that have it call it public: an instance shares ports with
  * its successor. An ended task's ports stay closed, because its container may still run.
  */
-export function taskPortsOf(tasks: readonly TaskRecord[], closesPlugins = false): TaskPorts {
+export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
   const live = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec);
   const closed = new Set(
     live.flatMap((spec) => {
@@ -39,9 +39,7 @@ export function taskPortsOf(tasks: readonly TaskRecord[], closesPlugins = false)
       fronts.every((one) => one.public === true || one.port !== port || one.protocol !== protocol),
     )
     .map(({ protocol, port }) => ({ protocol, port }));
-  const chosen = tasks.flatMap(({ spec }) =>
-    spec.network === "host" ? chosenPortsOf(spec, closesPlugins) : [],
-  );
+  const chosen = tasks.flatMap(({ spec }) => (spec.network === "host" ? chosenPortsOf(spec) : []));
   return {
     open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
     published: sorted([...on("bridge"), ...on("cluster"), ...fronts.map(({ port }) => port)]),
@@ -57,25 +55,8 @@ function portsOf({ ports, labels }: TaskSpec): number[] {
 
 function publicPortsOf(spec: TaskSpec): number[] {
   const marked = spec.ports.filter((port) => port.public).map(({ hostPort }) => hostPort);
-  return [...marked, ...publicSharedPortsOf(spec.labels), ...listenersOf(spec)];
-}
-
-/**
- * A load balancer shares the ports of its listeners and of its statistics. The containers of every
- * release tell which is which, so a firewall that is switched on needs no new ones.
- */
-function listenersOf({ env, labels }: TaskSpec): number[] {
-  const attributes = env[balancerAttributesVariable];
-  if (attributes === undefined) return [];
-  try {
-    const { stats, loopback_ports: local = [] } = JSON.parse(attributes) as {
-      readonly stats?: { port?: unknown } | null;
-      readonly loopback_ports?: readonly unknown[];
-    };
-    return sharedPortsOf(labels).filter((port) => port !== stats?.port && !local.includes(port));
-  } catch {
-    return [];
-  }
+  const listeners = listenersOf(spec.env, sharedPortsOf(spec.labels));
+  return [...marked, ...publicSharedPortsOf(spec.labels), ...listeners];
 }
 
 function sorted(ports: readonly number[]): number[] {

@@ -58,7 +58,6 @@ function optionsOf(config: AgentConfig, hasRunBefore: boolean): FirewallOptions 
     doors: [usualSshPort, sshPort, ports.api],
     ownPorts: ownPortsOf(config),
     ranges: config.resources.ports ?? [taskPorts],
-    closesPlugins: config.encryption !== undefined,
     ephemeralPorts: readEphemeralPorts(),
     voters: Object.values(config.voters).filter((host) => isIPv4(host)),
     network: docker.network ?? "bridge",

@@ -1,4 +1,4 @@
-import type { TaskSpec } from "../../model/task/task";
+import type { TaskSpec } from "../task/task";
 
 /** Stands for the ports that the kernel gives to a program that listens on port 0. */
 export const ephemeral = "ephemeral";
@@ -23,15 +23,20 @@ const ofPlugins = new Map([
 /** OSDs, managers and metadata servers. Monitors and gateways declare their ports. */
 const cephDaemons = ["/program/osd.py", "/program/server.py"];
 
+/** The TCP ports among which a task's programs choose by themselves, as its system declares them. */
+export function chosenPortsOf(marks: Marks): string[] {
+  const declared = marks.env["COVEY_CHOSEN_PORTS"];
+  return (declared === undefined ? guessedPortsOf(marks) : listIn(declared)).filter(isChoice);
+}
+
 /**
- * The TCP ports among which a task's programs choose by themselves. An own system lists them in a
- * variable. A new variable would restart the members of Covey's systems, so those are known by what
- * their containers carry in every release.
+ * The members that 0.5.0 has launched declare nothing, and agents move up before members roll.
+ * Delete this and its tables when a cluster can no longer come from 0.5.0.
  */
-export function chosenPortsOf({ env, container }: Marks, closesPlugins: boolean): string[] {
+function guessedPortsOf({ env, container }: Marks): string[] {
   const has = (...names: string[]): boolean => names.every((name) => name in env);
-  const chosen = listIn(env["COVEY_CHOSEN_PORTS"]);
-  const plugins = closesPlugins ? listIn(env["PLUGINS"]) : [];
+  const chosen: string[] = [];
+  const plugins = listIn(env["PLUGINS"]);
   if (has("BROKERS", "ERL_EPMD_PORT", "PLUGINS"))
     chosen.push(...ofBrokers, ...plugins.flatMap((one) => ofPlugins.get(one) ?? []));
   if (has("CEPH_SETTINGS") && container?.entrypoint?.some((word) => cephDaemons.includes(word)))
@@ -39,7 +44,7 @@ export function chosenPortsOf({ env, container }: Marks, closesPlugins: boolean)
   // Executors beyond a worker's ports, and YARN's applications other than MapReduce, ask for port 0.
   if (has("SPARK_MASTERS", "SPARK_WORKER_CORES") || has("YARN_ACTIVE", "YARN_DECOMMISSION_MS"))
     chosen.push(ephemeral);
-  return chosen.filter(isChoice);
+  return chosen;
 }
 
 /** `5552`, `6000-6500` or `ephemeral`. Any other text would fail or change the whole table. */
