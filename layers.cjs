@@ -11,7 +11,7 @@ const agentLayers = [
   ["api", "cli"],
   ["runtime"],
   ["cluster", "master", "frameworks", "node", "adapters"],
-  ["ports", "client", "config"],
+  ["ports", "client", "config", "migrations"],
   ["contract"],
   ["lib"],
   ["model"],
@@ -94,8 +94,10 @@ const layers = {
         "frameworks/kit",
       ],
     },
+    migrations: { may: ["model", "lib/calendar"] },
     "frameworks/backups": {
       may: [
+        "migrations",
         "model",
         "contract",
         "ports",
@@ -120,6 +122,7 @@ const layers = {
     "frameworks/jobs": { may: ["model", "contract", "ports", "lib/calendar", "frameworks/kit"] },
     runtime: {
       may: [
+        "migrations",
         "model",
         "contract",
         "ports",

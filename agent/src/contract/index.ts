@@ -13,7 +13,9 @@ export {
   firewallTable,
   linksFile,
   linksTable,
+  listenersOf,
 } from "../model/node/firewall";
+export { chosenPortsOf } from "../model/node/chosen-ports";
 export {
   encryptionTable,
   removeWireguard,
