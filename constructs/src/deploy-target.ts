@@ -7,7 +7,7 @@ import { Job } from "./job";
 import type { JobProps } from "./job";
 import { LoadBalancer, withListeners } from "./load-balancer";
 import type { DomainBalancerProps, LoadBalancerProps } from "./load-balancer";
-import type { Ground } from "./members/ground";
+import { forSystems, type Ground } from "./members/ground";
 import { followMoves } from "./moves";
 import { checkedName } from "./names";
 import { declareProvider } from "./provider";
@@ -105,7 +105,7 @@ export abstract class DeployTarget extends SystemTarget {
 
   /** Adds a system of your own: `addSystem(MyStore, "store", props)`. */
   addSystem<System, Props>(system: SystemClass<System, Props>, name: string, props: Props): System {
-    return new system(this.ground, name, props);
+    return new system(forSystems(this.ground), name, props);
   }
 
   /**
