@@ -217,6 +217,14 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
+      ...agent("model/task/ node/worker/ node/firewall/ node/routes/ frameworks/services/"),
+      ...provider("resources/node/defaults.ts resources/load-balancer/"),
+      "test/e2e/no-flags/",
+    ],
+    tests: "no-flags",
+  },
+  {
+    sources: [
       ...agent("client/ lib/websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),
       ...provider("client/"),
       "scripts/lab/cloud/",

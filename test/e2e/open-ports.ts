@@ -23,9 +23,18 @@ export function accepts(address: string, port: number): Promise<boolean> {
 
 /** As `accepts`, from the lab's switch. That is a stranger also where `allow` has the test's machine. */
 export function acceptsFromSwitch(lab: Lab): typeof accepts {
+  return acceptsBy((words) => lab.lan.network.command("perl", ...words));
+}
+
+/** As `accepts`, from a host of the lab. */
+export function acceptsFrom(host: LabHost): typeof accepts {
+  return acceptsBy((words) => host.enterCommand(["perl", ...words]));
+}
+
+function acceptsBy(perl: (words: string[]) => readonly [string, ...string[]]): typeof accepts {
   return async (address, port) => {
     const words = [join(__dirname, "connect.pl"), address, `${port}`, `${acceptsWithinMs / 1000}`];
-    const [program, ...args] = lab.lan.network.command("perl", ...words);
+    const [program, ...args] = perl(words);
     return (await run(program, args, { deadlineMs: 60_000 })) === "open";
   };
 }
@@ -34,7 +43,10 @@ export function acceptsFromSwitch(lab: Lab): typeof accepts {
  * The TCP ports that listen on the lab's running hosts and that a stranger can reach, but
  * for SSH and the API. Each entry is like `h1:9870`.
  */
-export async function openToStrangers(lab: Lab, reaches = accepts): Promise<string[]> {
+export async function openToStrangers(
+  lab: Pick<Lab, "hosts">,
+  reaches = accepts,
+): Promise<string[]> {
   const found = await Promise.all(
     lab.hosts.filter(({ isUp }) => isUp).map((host) => openOn(host, reaches)),
   );

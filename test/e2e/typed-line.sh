@@ -4,4 +4,6 @@ set -e
 # shellcheck disable=SC1091
 [ ! -f "$HOME/.session" ] || . "$HOME/.session"
 eval "$1"
-{ export -p; printf 'cd %q\n' "$PWD"; } >"$HOME/.session"
+# A line in a second terminal may read the file meanwhile.
+{ export -p; printf 'cd %q\n' "$PWD"; } >"$HOME/.session.$$"
+mv "$HOME/.session.$$" "$HOME/.session"

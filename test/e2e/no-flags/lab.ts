@@ -1,0 +1,13 @@
+/** What the lab forces on the program: its machines, and an authority in place of Let's Encrypt. */
+import { readFileSync } from "node:fs";
+import { Host } from "@covey/constructs";
+
+export interface LabFacts {
+  readonly addresses: readonly string[];
+  readonly domains: { readonly redmine: string; readonly gitea: string };
+  readonly https: { readonly directory: string; readonly directoryCa: string };
+}
+
+const facts = JSON.parse(readFileSync("lab.json", "utf8")) as LabFacts;
+export const { domains, https } = facts;
+export const hosts = facts.addresses.map((address) => Host.ssh(`root@${address}`));

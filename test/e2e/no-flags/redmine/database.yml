@@ -1,0 +1,3 @@
+# Rails takes the rest from DATABASE_URL.
+production:
+  adapter: postgresql
