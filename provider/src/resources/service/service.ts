@@ -7,7 +7,6 @@ import { warnOfOtherProcessors } from "./default-images";
 import { handOverDomains, removeAfterHandOver } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
-import { warnOfIgnoredParameters } from "./ignored-parameters";
 import { warnOfInterruptions } from "./interruptions";
 import { warnOfLostIsolation } from "./isolation";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
@@ -74,7 +73,6 @@ async function planService(
   const planned = withKeptImage(context, proposed, prior);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
-  warnOfIgnoredParameters(context, planned, prior);
   await warnOfEarlierData(context, planned, prior);
   await warnOfOtherProcessors(context, planned);
   await checkScopePorts(context, planned, prior);
