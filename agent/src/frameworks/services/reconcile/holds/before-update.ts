@@ -22,7 +22,7 @@ export function job(sight: Sight): Hold | undefined {
     againMs: sight.at.nowMs + checkMs,
     requests,
     job: state,
-    explain: () => ({ problem: jobSentence(name, state) }),
+    explain: () => ({ problem: jobSentence(name, state, sight.counts.alive > 0) }),
   };
 }
 
@@ -67,12 +67,15 @@ function hasBegun({ service: { spec, version }, counts }: Sight): boolean {
   );
 }
 
-function jobSentence(name: string, step: NonNullable<Hold["job"]>): string {
+function jobSentence(name: string, step: NonNullable<Hold["job"]>, hasOld: boolean): string {
   if (step.state === "running" && step.lostOn)
     return `job '${name}' ran on ${step.lostOn.join(", ")}, which is lost, so nobody knows whether it has ended. The update goes on when the server is back. If it is gone for good, run ${step.lostOn.map((node) => `'covey forget ${node}'`).join(" and ")}, and deploy again`;
   if (step.state === "running")
     return `job '${name}' runs first: the new version starts when it has succeeded`;
   if (step.run === undefined)
     return `the new version waits for job '${name}', and ${step.message}: create it, or leave out beforeUpdate`;
-  return `job '${name}' failed before the update, so the old version stays (${step.message}): correct it and deploy again, or try it again with 'covey retry ${name} ${step.run}'`;
+  const result = hasOld
+    ? "failed before the update, so the old version stays"
+    : "failed, so no instance starts";
+  return `job '${name}' ${result} (${step.message}): correct it and deploy again, or try it again with 'covey retry ${name} ${step.run}'`;
 }
