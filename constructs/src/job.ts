@@ -23,6 +23,13 @@ export interface JobProps extends WorkloadProps {
    */
   readonly after?: readonly (Job | string)[];
   /**
+   * A job that must succeed before a deploy creates this one or changes its container, as for a
+   * database's migration. Until then the former definition stays and runs. Jobs and services with the
+   * same job share one run for a release.
+   * @default none
+   */
+  readonly beforeUpdate?: Job | string;
+  /**
    * A deploy that creates or changes the job also runs it, and fails unless the run succeeds. Services
    * and jobs that name it in `dependsOn` wait for that run.
    * @default false
@@ -97,7 +104,7 @@ export class Job extends Workload {
 
   constructor(scope: Construct, id: string, config: JobProps & InCluster) {
     super(scope, id, "job", config);
-    const { after = [], schedule } = config;
+    const { after = [], schedule, beforeUpdate: first } = config;
     this.schedule = schedule;
     this.after = whenKnown(after, (known) =>
       known.map((one) => (typeof one === "object" ? one.name : one)),
@@ -113,9 +120,10 @@ export class Job extends Workload {
       ...this.times(),
       ...optional(config),
       ...given(config, "isolated"),
+      ...(first !== undefined && { beforeUpdate: typeof first === "object" ? first.name : first }),
     };
     this.resource = new JobResource(this, "resource", readable(this.title, job));
-    for (const one of [...(isLate(after) ? [] : after), ...(config.dependsOn ?? [])])
+    for (const one of [...(isLate(after) ? [] : after), first, ...(config.dependsOn ?? [])])
       if (typeof one === "object") dependOn(this.resource, one);
   }
 

@@ -30,6 +30,9 @@ type Parsed = ParsedOf<typeof jobInputFields>;
 /** `PUT /v1/jobs/NAME`: the whole job, idempotent. */
 export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
   ...timeProblems(job),
+  ...(job.beforeUpdate === job.name
+    ? [{ path: ["beforeUpdate"], message: "names the job itself: name another, or leave it out" }]
+    : []),
   ...yieldingJobProblems(job),
   ...networkProblems(job),
   ...portProblems(job),

@@ -103,6 +103,12 @@ export const jobFields = {
     max: jobLimits.parents,
     says: "Names of other jobs. This job runs once for each round in which all of them succeed, and stands for the time of the run that began the round. If they do not descend from one job, it runs once whenever all of them have succeeded since its last run.",
   }),
+  beforeUpdate: text({
+    optional: true,
+    since: "0.6.0",
+    pattern: servicePattern,
+    says: "The name of a job that must succeed before this one is created or gets another container, as for a database's migration. Until then the former definition stays and runs. Jobs and services that name the same job share one run for a release.",
+  }),
   retries: whole({
     optional: true,
     unless: 0,

@@ -49,6 +49,7 @@ import { outputs } from "./output";
 import { jobProblems } from "./problems";
 import { type Run, viewRun } from "./run";
 import { JobsScheduler, unknownJob } from "./scheduler";
+import { stepBefore } from "./steps";
 import { frameworkName } from "./task";
 
 /** The delay before a failed read is retried. */
@@ -284,10 +285,35 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
         `job '${name}' would wait for itself (${cycle.join(" after ")}): take one of them out of 'after'`,
       );
     if (before && JSON.stringify(before) === JSON.stringify(spec)) return this.view(name);
+    const step = stepBefore(before, spec);
+    if (step) await this.refuseUntilDone(name, step);
     await this.change(name, (at) => this.scheduler.giveWay(name, at));
     await this.host.commit([this.stored.put(name, spec)]);
     // While the master may not act, the scheduler does not know the job yet.
     return this.change(name, (at) => this.scheduler.view(name, at));
+  }
+
+  /**
+   * A job has no versions, so its new definition is not stored before the step has succeeded. The
+   * caller puts it again. If the step has failed by then, that begins another run.
+   */
+  private async refuseUntilDone(name: string, step: Step): Promise<void> {
+    const found = await this.change(step.name, (at) => {
+      this.scheduler.renewStep(step);
+      return this.scheduler.step(step, at);
+    });
+    if (found.state === "succeeded") return;
+    const waits = `job '${name}' waits for job '${step.name}'`;
+    if (found.state === "failed")
+      throw new ControlError(
+        "invalid",
+        `${waits}, and ${found.message}: create it, or leave out beforeUpdate`,
+      );
+    const run = (await this.runs(step.name)).find(({ cause }) => cause === "update");
+    throw new ControlError(
+      "conflict",
+      `${waits}: put it again when ${run ? `run '${run.id}'` : "that job's next run"} has succeeded`,
+    );
   }
 
   private async remove(name: string): Promise<void> {

@@ -1,8 +1,12 @@
 /**
- * The runs that services wait for (`beforeUpdate`). Services of one release share a run. The master
+ * The runs that services and jobs wait for (`beforeUpdate`). Those of one release share a run. The master
  * never sees a release, only single services, so the job's record tells which of them belong together.
  */
+import { containerParts } from "../../model/definition/field";
+import { fingerprint } from "../../model/fingerprint";
 import type { JobSpec } from "../../model/job";
+import { shownProvision } from "../../model/task/provision";
+import { templateFields, templateOf } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Step, StepState } from "../kit/step";
 import { noRoomFor } from "./admission";
@@ -13,6 +17,19 @@ import type { JobsState } from "./state";
 
 /** If the job has not changed, updates to one revision within this time after its run count as one release. */
 const releaseMs = 3_600_000;
+
+/** The step before a job's new definition. undefined: it names none, or its container stays the same. */
+export function stepBefore(before: JobSpec | undefined, next: JobSpec): Step | undefined {
+  if (next.beforeUpdate === undefined) return undefined;
+  const version = containerOf(next);
+  if (before && containerOf(before) === version) return undefined;
+  return { name: next.beforeUpdate, of: `job/${next.name}`, version };
+}
+
+function containerOf(spec: JobSpec): string {
+  const provision = shownProvision(spec.provision);
+  return fingerprint(containerParts(templateFields, { ...templateOf(spec), provision }));
+}
 
 /** Gives the step a run unless it has one, and tells how that run is. */
 export function takeStep(

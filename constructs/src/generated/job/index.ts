@@ -17,6 +17,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly artifacts?: JobArtifacts[] | cdktf.IResolvable;
   /**
+  * The name of a job that must succeed before this one is created or gets another container, as for a database's migration. Until then the former definition stays and runs. Jobs and services that name the same job share one run for a release.
+  */
+  readonly beforeUpdate?: string;
+  /**
   * The cluster's `access_key`.
   */
   readonly cluster: string;
@@ -1384,7 +1388,7 @@ export interface JobContainer {
   */
   readonly capDrop?: string[];
   /**
-  * `false` lets it use more than its `cpus` while other containers leave processors idle; when all are busy, each gets its share. Default: true.
+  * `true` holds it to its `cpus`, even while processors are idle. Otherwise it may use the idle ones; when all are busy, each container gets its share. Default: false.
   */
   readonly cpuHardLimit?: boolean | cdktf.IResolvable;
   /**
@@ -3629,6 +3633,7 @@ export class Job extends cdktf.TerraformResource {
     });
     this._after = config.after;
     this._artifacts.internalValue = config.artifacts;
+    this._beforeUpdate = config.beforeUpdate;
     this._cluster = config.cluster;
     this._command = config.command;
     this._constraints.internalValue = config.constraints;
@@ -3707,6 +3712,22 @@ export class Job extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get artifactsInput() {
     return this._artifacts.internalValue;
+  }
+
+  // before_update - computed: false, optional: true, required: false
+  private _beforeUpdate?: string;
+  public get beforeUpdate() {
+    return this.getStringAttribute('before_update');
+  }
+  public set beforeUpdate(value: string) {
+    this._beforeUpdate = value;
+  }
+  public resetBeforeUpdate() {
+    this._beforeUpdate = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get beforeUpdateInput() {
+    return this._beforeUpdate;
   }
 
   // cluster - computed: false, optional: false, required: true
@@ -4395,6 +4416,7 @@ export class Job extends cdktf.TerraformResource {
     return {
       after: cdktf.listMapper(cdktf.stringToTerraform, false)(this._after),
       artifacts: cdktf.listMapper(jobArtifactsToTerraform, false)(this._artifacts.internalValue),
+      before_update: cdktf.stringToTerraform(this._beforeUpdate),
       cluster: cdktf.stringToTerraform(this._cluster),
       command: cdktf.listMapper(cdktf.stringToTerraform, false)(this._command),
       constraints: cdktf.listMapper(jobConstraintsToTerraform, false)(this._constraints.internalValue),
@@ -4453,6 +4475,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "JobArtifactsList",
+      },
+      before_update: {
+        value: cdktf.stringToHclTerraform(this._beforeUpdate),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       cluster: {
         value: cdktf.stringToHclTerraform(this._cluster),

@@ -8,6 +8,7 @@ import { declaredOperations, type DeclaredResource } from "../declared-resource"
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
+import { afterJobBefore } from "./before-update";
 import { emptyJob, jobInput, jobModel } from "./job-input";
 import { runOnDeploy, withOwedRun } from "./run-on-deploy";
 import {
@@ -55,10 +56,11 @@ export const jobResource = withProviderData<ProviderData>().resource({
 
   async create(context, plan) {
     const resumes = plan.run_on_deploy === true && (await isStored(plan));
-    return runOnDeploy(context, await stored.create(context, plan), resumes);
+    const created = await afterJobBefore(context, plan, () => stored.create(context, plan));
+    return runOnDeploy(context, created, resumes);
   },
   async update(context, plan, state) {
-    const updated = await stored.update(context, plan, state);
+    const updated = await afterJobBefore(context, plan, () => stored.update(context, plan, state));
     if (isOnlyKeyNew(plan, state)) return updated;
     return runOnDeploy(context, updated, state.run_on_deploy === null);
   },

@@ -1,8 +1,8 @@
 /** Runs a job with `run_on_deploy` after it was stored, and waits for its success. */
 import { randomBytes } from "node:crypto";
-import { buffer } from "node:stream/consumers";
 import { isDeepStrictEqual } from "node:util";
-import { fingerprint, missingLinks, type JobView, type RunView } from "@covey/agent/contract";
+import { endOfOutput, fingerprint, missingLinks } from "@covey/agent/contract";
+import type { JobView, RunView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { accessOf, callsUntil, persist, withCluster } from "../cluster-client";
@@ -50,22 +50,32 @@ export async function runOnDeploy(
       return toEnd(client, left ?? (await begin(client, name, key, deadline)), deadline);
     });
     if (run.state === "succeeded") return;
-    const [end, next] = isOpen(run)
-      ? [
-          `has not ended after ${describeDuration(deadline.ms)}`,
-          `The run goes on. Deploy again to wait for it, or end it with 'covey stop ${name} ${run.id}'. If the job needs more time, raise its 'timeout'.`,
-        ]
-      : ["has ended", "The next deploy runs the job again."];
     const links =
       job.network === "cluster"
         ? await missingLinks([name], client, { signal: context.signal })
         : "";
     throw new PluginError(
       `Job '${name}' did not succeed`,
-      `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}${links}\n\n${next}`,
+      await explainRun(client, run, deadline, links),
     );
   });
   return job;
+}
+
+/** For a run that a deploy has waited for in vain. `more` follows its output. */
+export async function explainRun(
+  client: CoveyClient,
+  run: RunView,
+  deadline: Deadline,
+  more = "",
+): Promise<string> {
+  const [end, next] = isOpen(run)
+    ? [
+        `has not ended after ${describeDuration(deadline.ms)}`,
+        `The run goes on. Deploy again to wait for it, or end it with 'covey stop ${run.job} ${run.id}'. If the job needs more time, raise its 'timeout'.`,
+      ]
+    : ["has ended", "The next deploy runs the job again."];
+  return `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}${more}\n\n${next}`;
 }
 
 /**
@@ -119,7 +129,7 @@ function isOpen({ state }: RunView): boolean {
   return state === "waiting" || state === "running";
 }
 
-async function toEnd(client: CoveyClient, first: RunView, deadline: Deadline): Promise<RunView> {
+export async function toEnd(client: CoveyClient, first: RunView, deadline: Deadline): Promise<RunView> {
   const call = callsUntil(deadline);
   const { job: name, id } = first;
   let run = first;
@@ -135,8 +145,8 @@ async function toEnd(client: CoveyClient, first: RunView, deadline: Deadline): P
 async function lastOutput(client: CoveyClient, { job, id }: RunView): Promise<string> {
   try {
     const call = { signal: AbortSignal.timeout(outputMs) };
-    const said = await buffer(await client.runOutput(job, id, { tail: shownLines }, call));
-    return `\n\nIts last output:\n${said.toString().trimEnd()}`;
+    const said = await endOfOutput((query) => client.runOutput(job, id, query, call), shownLines);
+    return `\n\nIts last output:\n${said}`;
   } catch {
     // A run that never started has no output, and the run's message says why.
     return "";

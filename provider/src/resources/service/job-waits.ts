@@ -1,4 +1,4 @@
-import type { ServiceView } from "@covey/agent/contract";
+import type { RunView, ServiceView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { withCluster } from "../cluster-client";
@@ -6,29 +6,50 @@ import type { AccessKey } from "../keys/access-key";
 
 const answerWithinMs = 5000;
 
+interface Wait {
+  /** `service 'web'`. */
+  readonly who: string;
+  readonly hasFailed: (client: CoveyClient) => Promise<boolean>;
+}
+
 /**
- * The services of this deploy that have had to wait for their job in `beforeUpdate`. The master cannot
+ * The services and jobs of this deploy that have had to wait for their job in `beforeUpdate`. The master cannot
  * tell a service that comes late in a failed deploy from the next deploy, so it would run the job again
  * for it. One process of the provider serves one deploy, and so knows the difference.
  */
 export class JobWaits {
-  /** By cluster and job: the service that began to wait last, as it was put. */
-  readonly #latest = new Map<string, ServiceView>();
+  /** By cluster and job: the one that began to wait last. */
+  readonly #latest = new Map<string, Wait>();
 
   note(access: AccessKey, put: ServiceView): void {
-    if (put.step) this.#latest.set(keyOf(access, put.step.job), put);
+    const job = put.step?.job;
+    if (job === undefined) return;
+    const hasFailed = (client: CoveyClient) => hasJobFailed(client, put, job);
+    this.#latest.set(keyOf(access, job), { who: `service '${put.spec.name}'`, hasFailed });
   }
 
-  /** @throws PluginError if the job has failed for another service of this deploy */
-  async refuseAfterFailure(access: AccessKey, service: string, job: string): Promise<void> {
+  /** The job `waiting` waits for this run. */
+  noteRun(access: AccessKey, waiting: string, { job, id }: RunView): void {
+    const hasFailed = async (client: CoveyClient) =>
+      (await client.run(job, id, { signal: AbortSignal.timeout(answerWithinMs) })).state ===
+      "failed";
+    this.#latest.set(keyOf(access, job), { who: `job '${waiting}'`, hasFailed });
+  }
+
+  /** @throws PluginError if the job has failed for another service or job of this deploy */
+  async refuseAfterFailure(
+    access: AccessKey,
+    name: string,
+    job: string,
+    noun: "Service" | "Job" = "Service",
+  ): Promise<void> {
     const other = this.#latest.get(keyOf(access, job));
-    if (!other || other.spec.name === service) return;
-    // Without an answer the service is put, and the master holds it until a run has succeeded.
-    const asked = withCluster(access, (client) => hasJobFailed(client, other, job));
-    if (!(await asked.catch(() => false))) return;
+    if (!other || other.who === `${noun.toLowerCase()} '${name}'`) return;
+    // Without an answer it is put, and the master holds it until a run has succeeded.
+    if (!(await withCluster(access, other.hasFailed).catch(() => false))) return;
     throw new PluginError(
-      `Service '${service}' was not deployed`,
-      `Job '${job}' must succeed first, and it has failed in this deploy, for service '${other.spec.name}'. Correct the cause and deploy again: the job then runs again, once for all its services.`,
+      `${noun} '${name}' was not deployed`,
+      `Job '${job}' must succeed first, and it has failed in this deploy, for ${other.who}. Correct the cause and deploy again: the job then runs again, once for all its services.`,
     );
   }
 }
