@@ -9,9 +9,22 @@ export interface HealthOptions {
   readonly intervalMs?: number;
   /** A check without an answer in this time has failed. @default 1000 */
   readonly timeoutMs?: number;
-  /** Failures this soon after the start do not count. @default 10000 */
+  /**
+   * How long a start may take. Until its first success, an instance is not replaced within this time.
+   * @default 300000
+   */
   readonly graceMs?: number;
-  /** Failures in a row after which the instance is replaced. @default 3 */
+  /**
+   * An instance that has failed for this long is replaced, but only when the successor of the one
+   * before it has started.
+   * @default 120000
+   */
+  readonly replaceAfterMs?: number;
+  /**
+   * In place of `replaceAfterMs`: failures in a row after which the instance is replaced at once, even
+   * together with all others.
+   * @default none
+   */
   readonly maxFailures?: number;
   /** Successes in a row after which an instance counts as healthy (again). @default 1 */
   readonly minSuccesses?: number;
@@ -100,12 +113,13 @@ const least: Readonly<Record<Exclude<keyof HealthOptions, "port">, number>> = {
   intervalMs: 100,
   timeoutMs: 50,
   graceMs: 0,
+  replaceAfterMs: 0,
   maxFailures: 1,
   minSuccesses: 1,
   minFailures: 1,
 };
 
-const units: Units<HealthOptions> = { intervalMs: "time", timeoutMs: "time", graceMs: "time" };
+const units: Units<HealthOptions> = { intervalMs: "time", timeoutMs: "time", graceMs: "time", replaceAfterMs: "time" };
 
 function checkedTimes(written: Written<HealthOptions, string>): HealthOptions {
   const options = inFull("Health", written, units);
@@ -119,5 +133,9 @@ function checkedTimes(written: Written<HealthOptions, string>): HealthOptions {
         ),
     );
   }
+  if (options.replaceAfterMs !== undefined && options.maxFailures !== undefined)
+    throw new Error(
+      "Health: replaceAfter and maxFailures both say when an instance is replaced; leave out one of the two",
+    );
   return options;
 }

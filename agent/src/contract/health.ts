@@ -1,9 +1,10 @@
-import type { HealthCheck } from "../model/task/health";
-import type { askedFields, checkFields } from "../model/task/health";
+import type { askedFields, HealthCheck, healthInputFields } from "../model/task/health";
+import { mostFailures, usualReplaceAfterMs } from "../model/task/health";
 import type { ParsedOf } from "./from-definition";
 import type { RuleProblem } from "./rule";
 
-type Check = ParsedOf<typeof askedFields> & Partial<ParsedOf<typeof checkFields>>;
+type Health = ParsedOf<typeof healthInputFields>;
+type Check = ParsedOf<typeof askedFields> & Partial<Health>;
 
 interface Port {
   readonly name: string;
@@ -25,7 +26,15 @@ export function checkProblems(check: Check | undefined, ports: readonly Port[]):
     ...(kind !== "grpc" && service !== undefined
       ? [{ path: ["service"], message: `belongs to kind 'grpc', and this is '${kind}'` }]
       : []),
+    ...ofReplacement(check),
   ];
+}
+
+/** A stored check has both fields, and may be put again as it is. */
+function ofReplacement({ replaceAfterMs, maxFailures = mostFailures }: Check): RuleProblem[] {
+  if (replaceAfterMs === undefined || maxFailures === mostFailures) return [];
+  const message = `${maxFailures} contradicts replaceAfterMs, which also says when an instance is replaced: leave out one of the two`;
+  return [{ path: ["maxFailures"], message }];
 }
 
 function ofCommand({ command, port }: Check): RuleProblem[] {
@@ -46,10 +55,9 @@ function ofPort(port: string, ports: readonly Port[], kind: string): RuleProblem
   return [{ path: ["port"], message }];
 }
 
-/**
- * Readiness has a grace period, during which it is checked more often. Its `maxFailures` has no
- * effect.
- */
-export function toHealthCheck(check: Check): HealthCheck {
-  return { graceMs: 10_000, maxFailures: 1, ...check };
+/** The check as it is stored. */
+export function toHealthCheck({ maxFailures, ...check }: Health): HealthCheck {
+  if (maxFailures !== undefined) return { ...check, maxFailures };
+  const { replaceAfterMs = usualReplaceAfterMs } = check;
+  return { ...check, replaceAfterMs, maxFailures: mostFailures };
 }

@@ -1,7 +1,9 @@
 import * as z from "zod";
+import { portReadinessOf } from "../model/awaited-port";
 import { readStored } from "../model/definition/read";
 import type { ServiceSpec } from "../model/service";
 import { serviceFields, serviceInputFields, servicePattern } from "../model/service";
+import { readinessPace } from "../model/task/health";
 import type { ShownProvision } from "../model/task/provision";
 import { stopCommands, type StopReason } from "../model/task/stop";
 import { containerProblems } from "./container";
@@ -128,7 +130,9 @@ export function toServiceSpec(service: Parsed, digestOf: DigestOf): ServiceSpec 
   return readStored(serviceFields, {
     ...service,
     health: service.health && toHealthCheck(service.health),
-    readiness: service.readiness && toHealthCheck(service.readiness),
+    readiness: service.readiness
+      ? { ...service.readiness, ...readinessPace }
+      : portReadinessOf(service),
     provision: toProvision(service.provision, digestOf),
   });
 }

@@ -15,6 +15,13 @@ export interface HttpQuestion {
   readonly headers: Readonly<Record<string, string>>;
 }
 
+/** A TCP socket that listens. */
+export interface Listener {
+  /** `0.0.0.0` for every address, also of IPv6. Another address of IPv6 is `::1` or `ipv6`. */
+  readonly address: string;
+  readonly port: number;
+}
+
 /** Probes a task's port once. undefined: healthy. */
 export interface Prober {
   http(
@@ -31,6 +38,14 @@ export interface Prober {
     timeoutMs: number,
   ): Promise<ProbeFault | undefined>;
   tcp(address: string, port: number, timeoutMs: number): Promise<ProbeFault | undefined>;
+  /**
+   * The sockets in a running container's network. It may stop at the first for which `isEnough` holds.
+   * undefined: the agent cannot see them, as when Docker runs in a virtual machine.
+   */
+  readonly listeners?: (
+    container: { readonly id: string; readonly pid: number },
+    isEnough: (one: Listener) => boolean,
+  ) => Promise<readonly Listener[] | undefined>;
   /**
    * Whether programs on this machine wait for a processor most of the time. A late answer then
    * says more about the node than about the task. undefined: nobody can tell.

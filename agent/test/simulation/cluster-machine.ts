@@ -1,6 +1,6 @@
 import type { Clock } from "../../src/ports/clock";
 import type { FoundContainer } from "../../src/ports/containers";
-import type { Prober } from "../../src/ports/prober";
+import type { ProbeFault, Prober } from "../../src/ports/prober";
 import { MemoryContainers } from "../fakes/memory-containers";
 import { MemoryDisk } from "../fakes/memory-disk";
 import { MemoryVolumes } from "../fakes/memory-volumes";
@@ -32,6 +32,8 @@ export class Machine {
   /** The clock of the agent and the engine. */
   readonly time: MachineClock;
   up = true;
+  /** What a check finds wrong with a container that listens. */
+  faultOf: (container: FoundContainer) => ProbeFault | undefined = () => undefined;
   private readonly clock: EpochClock;
 
   constructor(
@@ -90,7 +92,11 @@ export class Machine {
 
   /** Whether something answers on this port now. */
   listens(port: number): boolean {
-    return this.running().some(
+    return this.listenerAt(port) !== undefined;
+  }
+
+  private listenerAt(port: number): FoundContainer | undefined {
+    return this.running().find(
       ({ spec, startedAtMs }) =>
         spec.ports.some(({ hostPort }) => hostPort === port) &&
         this.clock.wallMs() - (startedAtMs ?? Infinity) >= listensAfterMs,
@@ -99,11 +105,13 @@ export class Machine {
 
   /** Asks this machine's own ports. */
   prober(): Prober {
-    const ask = (port: number): Promise<string | undefined> =>
+    const probe = (_address: string, port: number): Promise<ProbeFault | undefined> =>
       new Promise((resolve) => {
-        this.clock.after(1, () => resolve(this.listens(port) ? undefined : "connection refused"));
+        this.clock.after(1, () => {
+          const container = this.listenerAt(port);
+          resolve(container ? this.faultOf(container) : "connection refused");
+        });
       });
-    const probe = (_address: string, port: number): Promise<string | undefined> => ask(port);
     return { http: probe, tcp: probe, grpc: probe };
   }
 }

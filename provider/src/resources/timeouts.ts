@@ -1,7 +1,8 @@
 import { timeouts } from "../plugin";
 
 export const nodeTimeouts = timeouts({ create: "2m", update: "2m", delete: "2m" });
-export const serviceTimeouts = timeouts({ create: "5m", update: "5m", delete: "5m" });
+/** A minute more than the cluster gives a start, so that a deploy sees the rollback and its reason. */
+export const serviceTimeouts = timeouts({ create: "6m", update: "6m", delete: "5m" });
 
 export const imageTimeouts = timeouts({ create: "2h", update: "2h" });
 

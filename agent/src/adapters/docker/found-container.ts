@@ -24,8 +24,14 @@ export function foundContainer(info: ContainerInspectInfo, ooms: Ooms): FoundCon
       }),
     ...(rebooted && { rebooted }),
     startedAtMs: startedAt(state.StartedAt),
+    ...(state.Pid > 0 && sharesKernel(info) && { pid: state.Pid }),
     error: state.Error,
   };
+}
+
+/** gVisor and Kata keep a container's sockets in a kernel of their own. */
+function sharesKernel({ HostConfig }: ContainerInspectInfo): boolean {
+  return /runc|crun|nvidia|^$/.test(HostConfig.Runtime ?? "");
 }
 
 /** When Docker starts, it gives each container that has vanished exit code 255 and the present time. */

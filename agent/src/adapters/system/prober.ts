@@ -1,6 +1,7 @@
 import { request } from "node:http";
 import { connect } from "node:net";
 import { nothingListens, tooLate } from "../../ports/prober";
+import { listenersIn } from "./listeners";
 import { isOverloaded } from "./pressure";
 import type { HttpQuestion, ProbeFault, Prober } from "../../ports/prober";
 
@@ -16,7 +17,7 @@ const heldMs = 100;
 
 /** Probes tasks over the network, each time on a new connection. gRPC has its own adapter. */
 export function createProber(): Omit<Prober, "grpc"> {
-  return { http: probeHttp, tcp: probeTcp, overloaded: isOverloaded };
+  return { http: probeHttp, tcp: probeTcp, listeners: listenersIn, overloaded: isOverloaded };
 }
 
 function probeHttp(
@@ -84,7 +85,8 @@ function probeTcp(
     let timer = setTimeout(() => decide(tooLate("no connection", timeoutMs)), timeoutMs);
     socket.on("connect", () => {
       clearTimeout(timer);
-      timer = setTimeout(() => decide(undefined), heldMs);
+      // A busy agent runs the timer before it reads that the connection was closed long ago.
+      timer = setTimeout(() => setImmediate(decide, undefined), heldMs);
     });
     socket.on("data", () => decide(undefined));
     socket.on("error", (error) => decide(describe(error)));

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { asWritten } from "../../frameworks/services/versions/version";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
+import { mostFailures } from "../../model/task/health";
 import type { App } from "./apps";
 import { type AppDefinition, invalid, readApp } from "./definition";
 import { isBlank, isObject, type Json } from "./json";
@@ -41,10 +42,17 @@ export function foreignChange(app: App, next: AppDefinition): (stored: ServiceSp
     return one.user ? { ...service, container: { user: one.user, ...service.container } } : service;
   });
   return (stored) => {
-    const spec = patched(asWritten(stored), from, to) as ServiceSpec;
+    const spec = withOwnLimit(patched(asWritten(stored), from, to) as ServiceSpec);
     refuseBroken(spec);
     return readStored(serviceFields, spec);
   };
+}
+
+/** A new `maxConsecutiveFailures` takes the place of the time that the program has left to Covey. */
+function withOwnLimit(spec: ServiceSpec): ServiceSpec {
+  const { health } = spec;
+  if (!health || health.maxFailures === mostFailures) return spec;
+  return { ...spec, health: { ...health, replaceAfterMs: undefined } };
 }
 
 /** Applies the difference between `from` and `to`. */
@@ -83,7 +91,7 @@ function patchedList(value: unknown[], from: unknown[], to: unknown[]): unknown[
 
 /** The rules for services take the form that users write, which differs in these fields. */
 function refuseBroken({ provision = {}, readiness, ...others }: ServiceSpec): void {
-  const { graceMs: _grace, maxFailures: _failures, ...asked } = readiness ?? {};
+  const { graceMs: _grace, maxFailures: _failures, passive: _passive, ...asked } = readiness ?? {};
   const { secrets = [], secretEnv, files, artifacts } = provision;
   const names = Object.fromEntries(secrets.map(({ name }) => [name, "hidden"]));
   checked({

@@ -71,7 +71,8 @@ const appKeys = new Map([
 
 /** Applies the rules for services. Throws InvalidDefinition. */
 export function checked(input: object): ServiceSpec {
-  const result = serviceSchema.safeParse(input);
+  // Marathon gives an app a port even if it listens on none, and checks nothing unless it is told to.
+  const result = serviceSchema.safeParse({ ...input, awaitPort: false });
   // Apps have no secrets, and so no digests.
   if (result.success) return toServiceSpec(result.data, () => "");
   throw new InvalidDefinition(

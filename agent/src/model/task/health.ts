@@ -121,7 +121,7 @@ export const healthInputFields = {
   graceMs: whole({
     inPlace: true,
     wire: 6,
-    default: 10_000,
+    default: usualStartMs,
     min: 0,
     max: longestGraceMs,
     says: "How long a start may take. Until its first success, an instance is not replaced within this time.",
@@ -136,13 +136,13 @@ export const healthInputFields = {
     max: 86_400_000,
     says: `An instance that has failed for this long is replaced, but only when the successor of the one before it has started. Default: ${usualReplaceAfterMs}.`,
   }),
-  maxFailures: whole({ ...maxFailures, default: 3 }),
+  maxFailures: whole({ ...maxFailures, optional: true }),
 } as const;
 
 /** A check by which the worker finds out whether a task's process works. */
 export const checkFields = {
   ...healthInputFields,
-  maxFailures: whole({ ...maxFailures, default: 3 }),
+  maxFailures: whole({ ...maxFailures, default: mostFailures }),
   /**
    * Kind `tcp` only: the worker looks at the container's sockets, and does not connect. Nobody has
    * asked for this check, and servers log empty connections or, as MariaDB does, ban their source.

@@ -1,4 +1,4 @@
-import { usualMinFailures } from "../../model/task/health";
+import { readinessPace, usualMinFailures } from "../../model/task/health";
 import type { HealthCheck } from "../../model/task/health";
 import { untilRoundMs } from "../../ports/clock";
 import type { Clock, Timer } from "../../ports/clock";
@@ -37,7 +37,10 @@ const excusedForMs = 120_000;
 export interface HealthListener {
   /** Called after each success, and after each failure from the `minFailures`-th in a row on. */
   probed(healthy: boolean, note: string): void;
-  /** Called after `maxFailures` in a row, but not for late answers while the node is overloaded. */
+  /**
+   * Called after each failure from `replaceAfterMs` on, or else from the `maxFailures`-th in a row on.
+   * Not called for late answers while the node is overloaded.
+   */
   exhausted(note: string): void;
 }
 
@@ -66,10 +69,11 @@ export class HealthWatch {
   }
 
   /**
-   * `runningForMs`: how long an adopted task has already been running. Resolves after the first
-   * probe, or at once if none is due yet.
+   * `runningForMs`: how long an adopted task has already been running. `hasPassed`: its start is over.
+   * Resolves after the first probe, or at once if none is due yet.
    */
-  async start(runningForMs: number): Promise<void> {
+  async start(runningForMs: number, hasPassed = false): Promise<void> {
+    this.succeeded = hasPassed;
     const waitMs = (this.check.delayMs ?? 0) - runningForMs;
     if (waitMs > 0)
       this.timer = this.world.clock.after(waitMs, () => void this.probe(runningForMs));
@@ -98,13 +102,30 @@ export class HealthWatch {
   private async answer(ageNowMs: () => number): Promise<Answer> {
     const { ask, engineAnswers } = this.world;
     const wrong = await ask();
-    const isLast = this.failures + 1 >= this.check.maxFailures && this.failuresCount(ageNowMs());
+    const isLast = this.isExhausted(this.failures + 1, ageNowMs());
     if (!engineAnswers || typeof wrong !== "string" || !isLast) return { wrong };
     return (await engineAnswers()) ? { wrong: await ask() } : { wrong, isEngineDown: true };
   }
 
+  /**
+   * With `replaceAfterMs`, a long grace only delays the replacement. So a deploy can say why it waits,
+   * and a task that a restarted agent has adopted leaves DNS when it fails.
+   */
   private failuresCount(ageMs: number): boolean {
-    return this.succeeded || ageMs >= this.check.graceMs;
+    const { graceMs, replaceAfterMs } = this.check;
+    const isPatient = replaceAfterMs !== undefined;
+    return this.succeeded || ageMs >= graceMs || (isPatient && ageMs >= readinessPace.graceMs);
+  }
+
+  private isExhausted(failures: number, ageMs: number): boolean {
+    const { graceMs, maxFailures, replaceAfterMs, minFailures = usualMinFailures } = this.check;
+    if (!this.succeeded && ageMs < graceMs) return false;
+    if (replaceAfterMs === undefined) return failures >= maxFailures;
+    return failures >= minFailures && this.failingForMs() >= replaceAfterMs;
+  }
+
+  private failingForMs(): number {
+    return this.failures === 0 ? 0 : this.world.clock.nowMs() - this.failingSinceMs;
   }
 
   private judge({ wrong, isEngineDown }: Answer, ageMs: number): void {
@@ -113,7 +134,7 @@ export class HealthWatch {
       return;
     }
     this.successes = 0;
-    if (this.failuresCount(ageMs)) this.failure(wrong, !isEngineDown);
+    if (this.failuresCount(ageMs)) this.failure(wrong, ageMs, !isEngineDown);
   }
 
   /** A listener may have stopped this watch. */
@@ -130,7 +151,7 @@ export class HealthWatch {
     this.listener.probed(true, "healthy");
   }
 
-  private failure(wrong: ProbeFault, mayEnd: boolean): void {
+  private failure(wrong: ProbeFault, ageMs: number, mayEnd: boolean): void {
     const { clock } = this.world;
     if (this.failures++ === 0) this.failingSinceMs = clock.nowMs();
     const note = `${describeCheck(this.check)}: ${typeof wrong === "string" ? wrong : wrong.late}`;
@@ -139,14 +160,13 @@ export class HealthWatch {
       this.passing = false;
       this.listener.probed(false, note);
     }
-    if (mayEnd && this.failures >= this.check.maxFailures && !this.isExcused(wrong))
+    if (mayEnd && this.isExhausted(this.failures, ageMs) && !this.isExcused(wrong))
       this.listener.exhausted(`${this.failures} failed checks in a row; the last: ${note}`);
   }
 
   private isExcused(wrong: ProbeFault): boolean {
-    const failingForMs = this.world.clock.nowMs() - this.failingSinceMs;
     const isLate = typeof wrong !== "string";
-    return isLate && failingForMs < excusedForMs && this.world.overloaded();
+    return isLate && this.failingForMs() < excusedForMs && this.world.overloaded();
   }
 
   private pauseMs(ageMs: number): number {

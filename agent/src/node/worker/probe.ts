@@ -1,10 +1,11 @@
 import type { HealthCheck } from "../../model/task/health";
-import type { TaskSpec } from "../../model/task/task";
+import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { ContainerError } from "../../ports/containers";
 import type { Containers, ExecEnv } from "../../ports/containers";
 import type { ProbeFault, Prober } from "../../ports/prober";
 import { tooLate } from "../../ports/prober";
 import type { Semaphore } from "../../model/semaphore";
+import { listeningProbe } from "./listening";
 
 /**
  * Probes once. undefined: healthy. Otherwise a short reason. Rejects if the probe could not run,
@@ -66,16 +67,17 @@ function asking(
   const { prober, address } = world;
   const { path, headers } = check;
   const question = headers ? { path, headers } : path;
-  const ways: Readonly<Record<typeof kind, (port: number) => Probe>> = {
-    http: (port) => () => prober.http(address, port, question, timeoutMs),
-    grpc: (port) => () => prober.grpc(address, port, check.service ?? "", timeoutMs),
+  const ways: Readonly<Record<typeof kind, (port: TaskPort) => Probe>> = {
+    http: (port) => () => prober.http(address, port.hostPort, question, timeoutMs),
+    grpc: (port) => () => prober.grpc(address, port.hostPort, check.service ?? "", timeoutMs),
     tcp: (port) => {
-      const ask = () => prober.tcp(address, port, timeoutMs);
-      return untilFirst(ask, () => stillRuns(world.containers, spec.id));
+      const ask = () => prober.tcp(address, port.hostPort, timeoutMs);
+      const connects = untilFirst(ask, () => stillRuns(world.containers, spec.id));
+      return check.passive ? listeningProbe(spec, port, world, connects) : connects;
     },
   };
   if (!Object.hasOwn(ways, kind)) return taken;
-  const port = spec.ports.find(({ name }) => name === check.port)?.hostPort;
+  const port = spec.ports.find(({ name }) => name === check.port);
   return port === undefined ? undefined : ways[kind](port);
 }
 

@@ -101,7 +101,7 @@ export class TaskReporter {
   /** The task runs: register it in the catalog and start its checks. */
   private running(task: Task): void {
     const { spec } = task;
-    const checked = spec.health !== undefined || spec.readiness !== undefined;
+    const checked = isChecked(spec);
     for (const entry of catalogEntriesOf(spec, this.options.place))
       this.deps.catalog.want(entry, checked ? undefined : { passing: true, note: "running" });
     if (!checked) this.arrive(task);
@@ -149,22 +149,23 @@ export class TaskReporter {
     for (const entry of catalogEntriesOf(task.spec, this.options.place))
       this.deps.catalog.amend(entry);
     for (const watch of task.watches.splice(0)) watch.stop();
+    if (task.healthy === false && !isChecked(task.spec)) this.publish(task, true, "running");
     this.watchAll(task);
   }
 
   private watchAll(task: Task): void {
     const ranForMs =
       task.startedAtMs === undefined ? 0 : this.deps.clock.wallMs() - task.startedAtMs;
-    this.watch(task, "health", (note) => this.exhausted(task, note));
-    // A task that is not ready is left running: it may be waiting for others.
-    this.watch(task, "readiness", () => undefined);
-    task.firstProbe = Promise.all(task.watches.map((one) => one.start(Math.max(0, ranForMs))));
-  }
-
-  private watch(task: Task, name: CheckName, exhausted: (note: string) => void): void {
-    const probed = (passing: boolean, note: string): void => this.probed(task, name, passing, note);
-    const watch = this.watchOf(task, task.spec[name], { probed, exhausted });
-    if (watch) task.watches.push(watch);
+    const started = (["health", "readiness"] as const).flatMap((name) => {
+      const watch = this.watchOf(task, task.spec[name], {
+        probed: (passing, note) => this.probed(task, name, passing, note),
+        // A task that is not ready is left running: it may be waiting for others.
+        exhausted: (note) => (name === "health" ? this.exhausted(task, note) : undefined),
+      });
+      if (watch) task.watches.push(watch);
+      return watch?.start(Math.max(0, ranForMs), task.verdicts.get(name)) ?? [];
+    });
+    task.firstProbe = Promise.all(started);
   }
 
   private watchOf(
@@ -197,24 +198,35 @@ export class TaskReporter {
     const asked = task.verdicts.size === task.watches.length;
     const healthy = [...task.verdicts.values()].every((one) => one);
     if (healthy && !asked) return;
-    if (passing && !healthy) return;
-    if (task.healthy === healthy) return;
+    if (passing && !healthy) {
+      const hasRecovered = name === "health" && task.status.reason === "unhealthy";
+      if (hasRecovered) this.publish(task, false, "not ready");
+      return;
+    }
     const note = name === "readiness" && !passing ? `not ready: ${said}` : said;
+    // The notes of other checks may differ each time, and each status costs the master.
+    const isNews = task.spec[name]?.passive === true && note !== task.status.message;
+    if (task.healthy !== healthy || isNews) this.publish(task, healthy, note);
+  }
+
+  private publish(task: Task, healthy: boolean, note: string, reason?: "unhealthy"): void {
     for (const id of catalogIdsOf(task.spec)) this.deps.catalog.setHealth(id, healthy, note);
     task.healthy = healthy;
     if (healthy) this.arrive(task);
-    const report: TaskReport = {
-      state: "TASK_RUNNING",
-      reason: undefined,
-      message: note,
-      exitCode: undefined,
-    };
+    const report = { state: "TASK_RUNNING", reason, message: note, exitCode: undefined } as const;
     task.status = this.statusOf(task.spec, report, task);
     this.deps.outbox.put(task.spec, task.status);
   }
 
+  /** With `replaceAfterMs` the scheduler ends the task, because only it knows the other instances. */
   private exhausted(task: Task, note: string): void {
-    task.end({ state: "TASK_FAILED", reason: "unhealthy", message: note, exitCode: undefined });
-    this.kick(task);
+    if (task.spec.health?.replaceAfterMs === undefined) {
+      task.end({ state: "TASK_FAILED", reason: "unhealthy", message: note, exitCode: undefined });
+      this.kick(task);
+    } else if (task.status.reason !== "unhealthy") this.publish(task, false, note, "unhealthy");
   }
+}
+
+function isChecked({ health, readiness }: TaskSpec): boolean {
+  return health !== undefined || readiness !== undefined;
 }

@@ -2379,7 +2379,7 @@ export class LoadBalancerStatsOutputReference extends cdktf.ComplexObject {
 }
 export interface LoadBalancerTimeouts {
   /**
-  * How long create may take, such as "90s" or "5m". Default "5m".
+  * How long create may take, such as "90s" or "5m". Default "6m".
   */
   readonly create?: string;
   /**
@@ -2387,7 +2387,7 @@ export interface LoadBalancerTimeouts {
   */
   readonly delete?: string;
   /**
-  * How long update may take, such as "90s" or "5m". Default "5m".
+  * How long update may take, such as "90s" or "5m". Default "6m".
   */
   readonly update?: string;
 }

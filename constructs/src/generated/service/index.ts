@@ -1754,7 +1754,7 @@ export interface ServiceContainer {
   */
   readonly capDrop?: string[];
   /**
-  * `false` lets it use more than its `cpus` while other containers leave processors idle; when all are busy, each gets its share. Default: true.
+  * `true` holds it to its `cpus`, even while processors are idle. Otherwise it may use the idle ones; when all are busy, each container gets its share. Default: false.
   */
   readonly cpuHardLimit?: boolean | cdktf.IResolvable;
   /**
@@ -3372,7 +3372,7 @@ export interface ServiceHealth {
   */
   readonly command?: string[];
   /**
-  * Failures within this time after the start do not count.
+  * How long a start may take. Until its first success, an instance is not replaced within this time.
   */
   readonly graceMs?: number;
   /**
@@ -3392,7 +3392,7 @@ export interface ServiceHealth {
   */
   readonly intervalMs?: number;
   /**
-  * Failures in a row after which the instance is replaced.
+  * Failures in a row after which the instance is replaced at once, even together with all others. Default: `replace_after_ms` decides.
   */
   readonly maxFailures?: number;
   /**
@@ -3407,6 +3407,10 @@ export interface ServiceHealth {
   * Name of the port to check; needed by all but `command`.
   */
   readonly port?: string;
+  /**
+  * An instance that has failed for this long is replaced, but only when the successor of the one before it has started. Default: 120000.
+  */
+  readonly replaceAfterMs?: number;
   /**
   * The port must accept connections.
   */
@@ -3433,6 +3437,7 @@ export function serviceHealthToTerraform(struct?: ServiceHealth | cdktf.IResolva
     min_failures: cdktf.numberToTerraform(struct!.minFailures),
     min_successes: cdktf.numberToTerraform(struct!.minSuccesses),
     port: cdktf.stringToTerraform(struct!.port),
+    replace_after_ms: cdktf.numberToTerraform(struct!.replaceAfterMs),
     tcp: cdktf.booleanToTerraform(struct!.tcp),
     timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
   }
@@ -3504,6 +3509,12 @@ export function serviceHealthToHclTerraform(struct?: ServiceHealth | cdktf.IReso
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    replace_after_ms: {
+      value: cdktf.numberToHclTerraform(struct!.replaceAfterMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
     },
     tcp: {
       value: cdktf.booleanToHclTerraform(struct!.tcp),
@@ -3581,6 +3592,10 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.port = this._port;
     }
+    if (this._replaceAfterMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.replaceAfterMs = this._replaceAfterMs;
+    }
     if (this._tcp !== undefined) {
       hasAnyValues = true;
       internalValueResult.tcp = this._tcp;
@@ -3606,6 +3621,7 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
       this._minFailures = undefined;
       this._minSuccesses = undefined;
       this._port = undefined;
+      this._replaceAfterMs = undefined;
       this._tcp = undefined;
       this._timeoutMs = undefined;
     }
@@ -3626,6 +3642,7 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
       this._minFailures = value.minFailures;
       this._minSuccesses = value.minSuccesses;
       this._port = value.port;
+      this._replaceAfterMs = value.replaceAfterMs;
       this._tcp = value.tcp;
       this._timeoutMs = value.timeoutMs;
     }
@@ -3727,7 +3744,7 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
     return this._intervalMs;
   }
 
-  // max_failures - computed: true, optional: true, required: false
+  // max_failures - computed: false, optional: true, required: false
   private _maxFailures?: number;
   public get maxFailures() {
     return this.getNumberAttribute('max_failures');
@@ -3789,6 +3806,22 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get portInput() {
     return this._port;
+  }
+
+  // replace_after_ms - computed: false, optional: true, required: false
+  private _replaceAfterMs?: number;
+  public get replaceAfterMs() {
+    return this.getNumberAttribute('replace_after_ms');
+  }
+  public set replaceAfterMs(value: number) {
+    this._replaceAfterMs = value;
+  }
+  public resetReplaceAfterMs() {
+    this._replaceAfterMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get replaceAfterMsInput() {
+    return this._replaceAfterMs;
   }
 
   // tcp - computed: false, optional: true, required: false
@@ -6275,7 +6308,7 @@ export class ServiceSystemOutputReference extends cdktf.ComplexObject {
 }
 export interface ServiceTimeouts {
   /**
-  * How long create may take, such as "90s" or "5m". Default "5m".
+  * How long create may take, such as "90s" or "5m". Default "6m".
   */
   readonly create?: string;
   /**
@@ -6283,7 +6316,7 @@ export interface ServiceTimeouts {
   */
   readonly delete?: string;
   /**
-  * How long update may take, such as "90s" or "5m". Default "5m".
+  * How long update may take, such as "90s" or "5m". Default "6m".
   */
   readonly update?: string;
 }

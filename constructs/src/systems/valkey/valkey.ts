@@ -183,7 +183,7 @@ const patient = { timeoutMs: 3000 };
 
 const roles = {
   readiness: Health.http("/ready", patient),
-  health: Health.http("/alive", { ...patient, intervalMs: 2000, graceMs: 60_000 }),
+  health: Health.http("/alive", { ...patient, intervalMs: 2000, graceMs: 60_000, maxFailures: 3 }),
   // After a failover, clients wait until this check has passed on the new primary.
   dnsNames: { primary: Health.http("/primary", { ...patient, intervalMs: 250 }) },
   problems: {

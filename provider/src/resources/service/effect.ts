@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { containerParts, limitsOf, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
+import { portReadinessOf, updatesForPort } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
 import { isSameCluster } from "../cluster-client";
@@ -77,9 +78,15 @@ function listed(causes: readonly string[]): string {
 /** The attributes whose change needs new containers. */
 function causesOf(prior: ServiceModel, next: ServiceModel): string[] {
   const [before, after] = [partsOf(prior), partsOf(next)];
-  return Object.keys({ ...before, ...after })
+  const causes = Object.keys({ ...before, ...after })
     .filter((name) => !isDeepStrictEqual(before[name], after[name]))
     .map((name) => attributeName(name, fields[name as keyof typeof fields]));
+  return causes.length === 0 && triesPort(prior) !== triesPort(next) ? ["await_port"] : causes;
+}
+
+function triesPort(model: ServiceModel): boolean {
+  const service = serviceInput(model);
+  return updatesForPort(service) && portReadinessOf(service) !== undefined;
 }
 
 const fields = { ...serviceInputFields, ...provisionInputFields };

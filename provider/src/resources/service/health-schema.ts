@@ -1,4 +1,5 @@
-import { askedFields, checkFields, templateFields } from "@covey/agent/contract";
+import { askedFields, serviceInputFields, templateFields } from "@covey/agent/contract";
+import { usualReplaceAfterMs } from "@covey/agent/contract";
 import type { ServiceInput, ServiceView } from "@covey/agent/contract";
 import { attributes, custom, exactlyOneOf, lengthBetween, stringMatches } from "../../plugin";
 import type { Model, Validator } from "../../plugin";
@@ -10,8 +11,8 @@ import { inputOf, modelOf } from "../defined/convert";
  * that a configuration reads `health = { http = "/ready", port = "web" }`.
  */
 const { kind, port, path, service, command, ...sameAsked } = askedFields;
-const { graceMs, maxFailures } = checkFields;
-const watched = { graceMs, maxFailures };
+const { graceMs, replaceAfterMs, maxFailures } = serviceInputFields.health.fields;
+const watched = { graceMs, replaceAfterMs, maxFailures };
 
 const { bool, single, string } = attributes;
 
@@ -60,11 +61,23 @@ const portWhereAsked: Validator<Fields> = custom(
   },
 );
 
+const oneLimit: Validator<Fields> = custom(
+  "given `replace_after_ms` or `max_failures`, not both",
+  ({ replace_after_ms: afterMs, max_failures: failures }) =>
+    afterMs !== null && failures !== null
+      ? "replace_after_ms and max_failures both say when an instance is replaced: leave out one of the two"
+      : undefined,
+);
+
 const validators = [exactlyOneOf("http", "tcp", "grpc", "command"), portWhereAsked, headersOfHttp];
 
 export const healthAttribute = single(
   { ...asked, ...attributesOf(watched) },
-  { optional: true, validators, description: templateFields.health.says },
+  {
+    optional: true,
+    validators: [...validators, oneLimit],
+    description: templateFields.health.says,
+  },
 );
 
 export const readinessAttribute = single(asked, {
@@ -97,12 +110,17 @@ function kindInput({ http, grpc, command }: Readiness): ReadinessInput {
   return grpc === "" ? { kind: "grpc" } : { kind: "grpc", service: grpc };
 }
 
-function watchedModel(check: Check) {
-  return modelOf(watched, check, null);
+/** The model has none of the limits that the cluster has filled in. */
+function watchedModel(check: Check, isTimeGiven = false) {
+  const { graceMs, replaceAfterMs } = check;
+  if (replaceAfterMs === undefined) return modelOf(watched, check, null);
+  const isUsual = replaceAfterMs === usualReplaceAfterMs && !isTimeGiven;
+  return modelOf(watched, isUsual ? { graceMs } : { graceMs, replaceAfterMs }, null);
 }
 
-export function healthModel(check: Check, prior: Readiness | null): Health {
-  return { ...readinessModel(check, prior), ...watchedModel(check) };
+export function healthModel(check: Check, prior: Health | null): Health {
+  const isTimeGiven = typeof prior?.replace_after_ms === "number";
+  return { ...readinessModel(check, prior), ...watchedModel(check, isTimeGiven) };
 }
 
 export function readinessModel(check: Check, prior: Readiness | null): Readiness {

@@ -1,3 +1,4 @@
+import { portReadinessOf } from "@covey/agent/contract";
 import type { ServiceInput, ServiceView } from "@covey/agent/contract";
 import { inputOf, modelOf } from "../defined/convert";
 import { healthInput, healthModel, readinessInput, readinessModel } from "./health-schema";
@@ -27,11 +28,23 @@ export function serviceModel(view: ServiceView, state: ServiceModel): ServiceMod
     ...state,
     ...modelOf(sameFields, spec, state),
     health: spec.health === undefined ? null : healthModel(spec.health, state.health),
-    readiness:
-      spec.readiness === undefined ? null : readinessModel(spec.readiness, state.readiness),
+    ...readinessOf(spec, state),
     ...provisionModel(spec.provision, state),
     version,
     healthy,
+  };
+}
+
+/** The cluster does not store `await_port`, but the check that follows from it. */
+function readinessOf(
+  spec: ServiceView["spec"],
+  state: ServiceModel,
+): Pick<ServiceModel, "readiness" | "await_port"> {
+  const { readiness } = spec;
+  if (readiness?.passive) return { readiness: null, await_port: state.await_port === true || null };
+  return {
+    readiness: readiness ? readinessModel(readiness, state.readiness) : null,
+    await_port: portReadinessOf(spec) ? false : state.await_port,
   };
 }
 

@@ -1,6 +1,7 @@
 /** The props of `addService` that follow from a translated app alone. */
 import type { ServiceInput } from "../../../contract/index";
 import { call, type Fields, filled, size, type Value } from "../../../contract/text/typescript";
+import { portReadinessOf } from "../../../model/awaited-port";
 import { maskedCommand } from "../masked-command";
 import type { Program } from "../program";
 import { constraintOf } from "./addresses";
@@ -58,7 +59,9 @@ export function checkFields({ service }: ImportedApp, program: Program): Fields 
       ? call("Health.http", program.masked(name, check.path ?? "/", "health"), options)
       : call("Health.tcp", options);
   };
-  return { health: checkOf(health), readiness: checkOf(readiness) };
+  // Marathon gives an app a port even if it listens on none.
+  const isUnchecked = portReadinessOf(service) !== undefined;
+  return { health: checkOf(health), readiness: isUnchecked ? false : checkOf(readiness) };
 }
 
 export function policyFields(service: ServiceInput): Fields {

@@ -79,7 +79,8 @@ function extrasOf(spec: TaskSpec): object {
   };
 }
 
-function checkOf(check: HealthCheck): object {
+/** A master of Mesos knows neither of Covey's own ways, so the task's agent connects and counts. */
+function checkOf({ passive: _passive, replaceAfterMs: _afterMs, ...check }: HealthCheck): object {
   const { port, path } = check;
   return { ...check, port: port === "" ? undefined : port, path: path === "" ? undefined : path };
 }

@@ -57,13 +57,20 @@ function extrasIn(data: string | undefined): object | undefined {
   }
 }
 
+/** The defaults of Mesos' own checks. No scheduler of services would replace this task. */
+const mesosPace = { graceMs: 10_000, maxFailures: 3 };
+
 /** Applies all rules for a service of this shape. */
 function checked(said: object, { image, cpus, memMiB, ports, network }: TaskSpec): ServiceSpec {
   const other = Object.keys(said).find((name) => !extras.includes(name));
   if (other !== undefined)
     throw new TaskRefused(`data: covey.${clip(other)} is not supported; use ${extras.join(", ")}`);
   const shape = { name: "task", image, instances: 1, cpus, memMiB, ports, network };
-  const result = serviceSchema.safeParse({ ...shape, ...said });
+  const health =
+    "health" in said && said.health instanceof Object
+      ? { health: { ...mesosPace, ...said.health } }
+      : {};
+  const result = serviceSchema.safeParse({ ...shape, ...said, ...health, awaitPort: false });
   // Digests distinguish versions of a service, which are up to the framework here.
   if (result.success) return toServiceSpec(result.data, () => "none");
   const [issue] = result.error.issues;

@@ -32,7 +32,9 @@ export function amend(
       attribute === "node" ? undefined : valueAt(state, one, attribute),
     );
     const reported = imageLabelsOf((found ?? one.spec).labels);
-    const terms = { ...wanted, labels: { ...wanted.labels, ...reported } };
+    // A running instance gains no check: if its port never listens, it would leave DNS with all others.
+    const readiness = (found ?? one.spec).readiness && wanted.readiness;
+    const terms = { ...wanted, readiness, labels: { ...wanted.labels, ...reported } };
     if (sameTerms(found ?? one.spec, terms)) continue;
     state.alter(one, (changed) => {
       changed.spec = { ...changed.spec, ...terms };

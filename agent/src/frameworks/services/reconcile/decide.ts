@@ -7,6 +7,7 @@ import { launchesOf } from "./launches";
 import { modeOf } from "./modes/index";
 import { nextSettledMs } from "./pace";
 import type { Kill, Plan, PlanRequest } from "./plan";
+import { replacementsOf } from "./replacement";
 
 /** How often members look whether the deadline of a drain has come near. */
 const drainCheckMs = 60_000;
@@ -32,7 +33,10 @@ export function decide(given: Sight): Plan {
     againMs = Math.min(againMs, at.nowMs + drainCheckMs);
 
   const launches = launchesOf(sight, holds);
-  return { launches, kills: mayKill ? kills : [], holds, requests, againMs };
+  if (mayKill && kills.length > 0) return { launches, kills, holds, requests, againMs };
+  const replaced = replacementsOf(sight, launches);
+  againMs = Math.min(againMs, replaced.againMs);
+  return { launches, kills: replaced.kills, holds, requests, againMs };
 }
 
 /** The kills of a service that nobody wants any more. An old copy of the definitions kills nothing. */

@@ -26,6 +26,8 @@ export class InstanceCounts {
   moving = 0;
   /** Alive and ready, of the current version, on any node. */
   currentReady = 0;
+  /** Alive, and waiting to be replaced for its health check. */
+  failed = 0;
   readonly nodes = new NodeCounts();
   /** No kill is due again before this. The first may be due later. */
   private againMs = Infinity;
@@ -125,6 +127,7 @@ export class InstanceCounts {
       return;
     }
     this.alive += by;
+    if (one.failedCheck) this.failed += by;
     if (this.isMoving(one)) this.moving += by;
     const ready = isReady(one);
     if (ready && one.version === this.version) this.currentReady += by;

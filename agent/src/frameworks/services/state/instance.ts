@@ -1,6 +1,6 @@
 import { taskLabels } from "../../../model/task/task-labels";
 import type { TaskSpec, TaskStatus } from "../../../model/task/task";
-import type { KnownTask } from "../../kit/known-task";
+import { isDying, type KnownTask } from "../../kit/known-task";
 
 /** One task of a service. A counted instance is changed only by `SchedulerState.alter`. */
 export interface Instance extends KnownTask {
@@ -14,7 +14,7 @@ export interface Instance extends KnownTask {
   hasStreams?: boolean;
   /** It has been ready, so its start is over. */
   wasReady: boolean;
-  /** Its agent kills it, because it has failed its health check. */
+  /** It has failed its health check for so long that its agent kills it, or asks us to. */
   failedCheck?: boolean;
   /** Its kill had no effect and was requested again, for example because a container engine hangs. */
   killHangs?: boolean;
@@ -36,13 +36,18 @@ export function isAtWork({ state, wasReady }: Instance): boolean {
   return state === "TASK_RUNNING" && wasReady;
 }
 
+/** A running instance may recover while it waits to be replaced. */
+export function noteFailedCheck(one: Instance, { state, reason }: TaskStatus): void {
+  if (reason === "unhealthy") one.failedCheck = true;
+  else if (one.failedCheck && state === "TASK_RUNNING" && !isDying(one)) one.failedCheck = false;
+}
+
 /** Keeps what a status says about the instance's image, its start and its checks. */
 export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSpec): void {
   one.imageId ??= labels[taskLabels.imageId];
   one.digest ??= labels[taskLabels.digest];
   if (taskLabels.networkVolumes in labels) one.hasNetworkVolumes = true;
   one.wasReady ||= one.readySinceMs !== undefined;
-  if (status.reason === "unhealthy") one.failedCheck = true;
   const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
   one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
 }

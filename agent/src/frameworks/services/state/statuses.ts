@@ -10,7 +10,7 @@ import type { Instant } from "../../../ports/framework";
 import { isDying, isLostSight, update } from "../../kit/known-task";
 import { amend } from "../reconcile/amend";
 import { isCrashLoop } from "./crashes";
-import { type Instance, launched, noteReport } from "./instance";
+import { type Instance, launched, noteFailedCheck, noteReport } from "./instance";
 import type { SchedulerState } from "./scheduler-state";
 
 export function takeStatus(
@@ -25,15 +25,19 @@ export function takeStatus(
   if (known && status.reason === "taken-back") noteTakenBack(state, known, at);
   if (isTerminal(status.state)) {
     if (known) state.remove(known, at);
-    if (known && isFailure(known, status)) noteFailure(state, known, status, at);
+    if (known) noteEnd(state, known, status, at);
     return calls;
   }
   const one = known ?? launched(spec, status.node, at.nowMs);
-  if (known) state.alter(known, () => update(known, status, at.nowMs));
+  const take = (): void => {
+    update(one, status, at.nowMs);
+    noteFailedCheck(one, status);
+  };
+  if (known) state.alter(known, take);
   else {
     one.isAdopted = true;
     one.cameBack = state.isRecovered;
-    update(one, status, at.nowMs);
+    take();
     state.add(one);
     keepRunning(state, one.service, ({ isAdopted }) => isAdopted === true, at);
   }
@@ -72,6 +76,13 @@ function noteStaging(state: SchedulerState, one: Instance, status: TaskStatus): 
   if (status.state !== "TASK_STAGING" || awaits === undefined || awaits === status.message) return;
   const service = state.services.get(one.service);
   if (service?.version === version) service.progress = undefined;
+}
+
+/** An instance that we have killed for its health check has failed, like one that its agent has killed. */
+function noteEnd(state: SchedulerState, one: Instance, status: TaskStatus, at: Instant): void {
+  if (one.failedCheck && status.reason === "killed-by-framework")
+    noteFailure(state, one, { ...status, reason: "unhealthy" }, at);
+  else if (isFailure(one, status)) noteFailure(state, one, status, at);
 }
 
 function noteFailure(state: SchedulerState, one: Instance, status: TaskStatus, at: Instant): void {

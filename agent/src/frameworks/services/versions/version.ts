@@ -1,4 +1,6 @@
+import { updatesForPort } from "../../../model/awaited-port";
 import { containerParts } from "../../../model/definition/field";
+import { usualReplaceAfterMs } from "../../../model/task/health";
 import { shownProvision } from "../../../model/task/provision";
 import { serviceFields, type ServiceSpec } from "../../../model/service";
 import type { TaskTerms } from "../../../model/task/task";
@@ -22,9 +24,18 @@ export function specVersion(spec: ServiceSpec): string {
   const provision = shownProvision(spec.provision);
   // A master of 0.5.0 does not know `scratch`, and must find the same version.
   const uncounted = { instances: undefined, scratch: undefined };
-  const version = fingerprint({ ...asWritten(spec), provision, ...uncounted });
+  const version = fingerprint({ ...asWritten(spec), ...checksOf(spec), provision, ...uncounted });
   versions.set(spec, version);
   return version;
+}
+
+/** Nor does it know the parts of checks that the API fills in. */
+function checksOf({ health, readiness }: ServiceSpec): Pick<ServiceSpec, "health" | "readiness"> {
+  const isUsual = health?.replaceAfterMs === usualReplaceAfterMs;
+  return {
+    health: isUsual ? { ...health, replaceAfterMs: undefined } : health,
+    readiness: readiness && { ...readiness, passive: undefined },
+  };
 }
 
 /** The definition without what the master has added to it. */
@@ -73,7 +84,8 @@ function containersOf(spec: ServiceSpec): unknown {
   // By value: the same secrets have other digests under a new token of the cluster.
   const secrets = spec.provision?.secrets?.map(({ name, value }) => ({ name, value }));
   const provision = { ...spec.provision, secrets };
-  return containerParts(serviceFields, { ...spec, ...limitsOf(spec), provision });
+  const readiness = spec.readiness?.passive && !updatesForPort(spec) ? undefined : spec.readiness;
+  return containerParts(serviceFields, { ...spec, ...limitsOf(spec), readiness, provision });
 }
 
 export function sameSpec(a: ServiceSpec, b: ServiceSpec): boolean {

@@ -127,7 +127,9 @@ export function evidenceOf(input: ViewInput, atMs: number): Evidence {
     .filter((one) => one.version === version)
     .sort((a, b) => Number(isReady(a)) - Number(isReady(b)))
     .map((one) => {
-      const message = isReady(one) ? "stopped by the rollback" : "it did not become ready";
+      const message = isReady(one)
+        ? "stopped by the rollback"
+        : (one.awaits ?? "it did not become ready");
       return { taskId: one.taskId, node: one.node, message, atMs };
     });
   return {
@@ -150,6 +152,7 @@ function phaseOf(input: ViewInput): ServicePhase {
   const { service, counts, standing, recovering } = input;
   if (recovering) return "deploying";
   if (holdFor(service.holds, "unreadable")) return "unreadable";
+  if (holdFor(service.holds, "folders")?.explain) return "unplaceable";
   if (holdFor(service.holds, "back-off")) return "failing";
   const shrinks = input.stops !== undefined && counts.alive > service.spec.instances;
   if (standing.isWhole && !shrinks) return "running";
@@ -214,10 +217,10 @@ function explainUnplaceable(input: ViewInput): Trouble {
 }
 
 /** undefined: the service has not waited for any of its instances for long. */
-function waitSentence({ counts, stops, nowMs }: ViewInput): string | undefined {
+function waitSentence({ service, counts, stops, nowMs }: ViewInput): string | undefined {
   const refused = stops?.refused && refusalView(stops.refused, nowMs);
   if (refused?.isLasting) return stopSentence(refused);
-  return unreadySentence(counts, nowMs);
+  return unreadySentence(service.spec, counts, nowMs);
 }
 
 function explainNoPlace({ service, standing, refusals: ofMaster }: ViewInput): Trouble {

@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { listenersIn } from "./listeners";
+
+const container = { id: "c0ffee", pid: 7 };
+const never = (): boolean => false;
+let proc: string;
+
+const row = (local: string, state = "0A"): string =>
+  `   0: ${local} ${local.replace(/\w/g, "0")} ${state} 00000000:00000000 00:00000000 00000000     0        0 4711 1 0 100 0 0 10 0`;
+
+function write(file: string, ...rows: string[]): void {
+  writeFileSync(join(proc, "7", file), ["  sl  local_address rem_address   st", ...rows].join("\n"));
+}
+
+beforeEach(() => {
+  proc = mkdtempSync(join(tmpdir(), "covey-listeners-"));
+  mkdirSync(join(proc, "7/net"), { recursive: true });
+  write("cgroup", "0::/system.slice/docker-c0ffee.scope");
+});
+
+afterEach(() => rmSync(proc, { recursive: true }));
+
+it("reads the sockets that listen, and not the connections", async () => {
+  write("net/tcp", row("00000000:1F40"), row("0100007F:0BB8"), row("020011AC:0050", "01"));
+  write(
+    "net/tcp6",
+    row(`${"0".repeat(32)}:0016`),
+    row("0000000000000000FFFF0000020011AC:1F90"),
+    row("00000000000000000000000001000000:0019"),
+    row("000080FE000000000000000001000000:0035"),
+  );
+  expect(await listenersIn(container, never, proc)).toEqual([
+    { address: "0.0.0.0", port: 8000 },
+    { address: "127.0.0.1", port: 3000 },
+    { address: "0.0.0.0", port: 22 },
+    { address: "172.17.0.2", port: 8080 },
+    { address: "::1", port: 25 },
+    { address: "ipv6", port: 53 },
+  ]);
+});
+
+it("reads a table of many sockets whole, also on a kernel without IPv6", async () => {
+  const ports = Array.from({ length: 200 }, (_, index) => 0x1000 + index);
+  write("net/tcp", ...ports.map((port) => row(`00000000:${port.toString(16).toUpperCase()}`)));
+  expect((await listenersIn(container, never, proc))?.map(({ port }) => port)).toEqual(ports);
+});
+
+it("knows nothing if the process is gone, or is not the container's", async () => {
+  write("net/tcp", row("00000000:1F40"));
+  expect(await listenersIn({ ...container, pid: 8 }, never, proc)).toBeUndefined();
+  expect(await listenersIn({ ...container, id: "other" }, never, proc)).toBeUndefined();
+});
