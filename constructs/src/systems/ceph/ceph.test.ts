@@ -140,14 +140,14 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 629c5b9a60e2",
-      "store-client 048d94e3985b",
-      "store-coordinator 7dd48010d559",
-      "store-mon d1818e55185b",
-      "store-mgr d0271f36c9d3",
-      "store-osd 1052df02f962",
-      "store-mds c8b791e86468",
-      "store-s3 9aa2a7db4351",
+      "store 2be3d1aecf3a",
+      "store-client ff2906819ecc",
+      "store-coordinator aeaff8ab1be4",
+      "store-mon 88b4921878c8",
+      "store-mgr e478661d5c66",
+      "store-osd 0d51d4896c97",
+      "store-mds c4013d9271f5",
+      "store-s3 1808afa00303",
     ]);
   });
 });

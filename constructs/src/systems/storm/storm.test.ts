@@ -97,11 +97,11 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm cc05f64412ac",
-      "storm-supervisor 1804f4d8a7c4",
-      "storm-keeper 81e68b0dc3ce",
-      "storm-ui d42a9e4a1547",
-      "storm-clicks a0352d5fc18a",
+      "storm 2ec5063424d0",
+      "storm-supervisor c4f44eacbaae",
+      "storm-keeper 6922e61bf530",
+      "storm-ui 05716ac311d8",
+      "storm-clicks 3d156f5cd3fc",
     ]);
   });
 });

@@ -121,9 +121,9 @@ describe("YARN", () => {
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
-      "d97707adfe55",
+      "35cb3d50b154",
       "92b6f706b7c5",
-      "f72facb97d44",
+      "cbbd1c48cfdb",
       "12ee1227bedf",
     ]);
   });
