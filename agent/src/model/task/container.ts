@@ -182,13 +182,11 @@ export const containerFields = {
     optional: true,
     unless: false,
     wire: 22,
-    since: "0.3.0",
     says: "Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does. They name the node's address and ports, on which the process cannot listen.",
   }),
   sysctls: pairs({
     optional: true,
     wire: 23,
-    since: "0.3.0",
     names: ["name", "value"],
     keys: patterns.sysctl,
     of: text({ min: 1, max: 256 }),
@@ -198,7 +196,6 @@ export const containerFields = {
   runtime: text({
     optional: true,
     wire: 24,
-    since: "0.3.0",
     pattern: patterns.runtime,
     says: "The runtime with which Docker starts the container, such as `runsc`. The node must have it. Default: Docker's.",
   }),
@@ -218,7 +215,6 @@ export const containerFields = {
         options: list({
           optional: true,
           wire: 3,
-          since: "0.4.0",
           of: text({ pattern: patterns.tmpfsOption }),
           max: limits.tmpfsOptions,
           says: "Mount options, such as `exec` or `uid=1000`. Docker's `noexec`, `nosuid` and `nodev` hold unless their opposite is listed.",
@@ -270,7 +266,6 @@ export const containerFields = {
   aliases: list({
     optional: true,
     wire: 25,
-    since: "0.4.0",
     of: text({ pattern: patterns.linkName }),
     max: limits.aliases,
     says: "Names that lead to the container's own address, at any port. Only this container sees them.",

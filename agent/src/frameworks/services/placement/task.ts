@@ -59,8 +59,8 @@ function moreFieldsOf(spec: ServiceSpec): object | undefined {
   return Object.keys(more).length === 0 ? undefined : more;
 }
 
-function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {
-  const env = spec.keepsHost ? { HOST: address, ...spec.env } : spec.env;
+function envOf(spec: ServiceSpec, { attributes }: OfferedRoom): TaskSpec["env"] {
+  const { env } = spec;
   if (!spec.nodeEnv) return env;
   const valueOf = new Map(Object.entries(attributes));
   const ofNode = Object.entries(spec.nodeEnv).flatMap(([variable, attribute]) => {
