@@ -107,7 +107,7 @@ export interface DataVolumeProps {
   readonly storage?: VolumeStorage;
   /**
    * How the node stores the data. A directory does not enforce its size.
-   * @default the first that works of btrfs, image, directory
+   * @default the first that works of btrfs and image; on hosts without SSH also directory
    */
   readonly form?: "auto" | "directory" | "image" | "btrfs";
   /**

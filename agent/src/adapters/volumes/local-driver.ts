@@ -33,6 +33,8 @@ interface Options {
   readonly services: StorageServices;
   /** Each copy has a folder here. It exists only while there are copies. */
   readonly root: string;
+  /** For a new volume, the form `auto` does not fall back to a directory. */
+  readonly enforcesSizes?: boolean | undefined;
   /** The folder of a Docker volume of the cluster. undefined: there is none. */
   findNamed(name: string): Promise<string | undefined>;
   /** A stream to `send` on the source's node. */
@@ -77,7 +79,7 @@ export class LocalDriver implements VolumeDriver {
   }
 
   async make(id: string, order: MakeOrder, signal?: AbortSignal): Promise<VolumeForm> {
-    const { form: wanted, sizeMiB, adopted, owner, archive, subpaths, layout } = order;
+    const { sizeMiB, adopted, owner, archive, subpaths, layout } = order;
     const folder = this.folderOf(id);
     // Remains of an interrupted attempt.
     await this.clear(folder);
@@ -85,7 +87,7 @@ export class LocalDriver implements VolumeDriver {
     await syncFolder(this.options.root);
     if (adopted !== undefined) return "directory";
     if (order.needsRoom) await needRoom(folder, sizeMiB);
-    const form = await chooseForm(wanted, folder);
+    const form = await chooseForm(order, folder, this.options.enforcesSizes);
     await forms[form].make(folder, sizeMiB);
     const data = await forms[form].mount(folder);
     if (owner !== undefined) await giveTo(owner, data);
@@ -226,14 +228,24 @@ export class LocalDriver implements VolumeDriver {
   }
 }
 
-async function chooseForm(wanted: MakeOrder["form"], folder: string): Promise<VolumeForm> {
-  let lack: string | undefined;
-  for (const form of wanted === "auto" ? (Object.keys(forms) as VolumeForm[]) : [wanted]) {
-    lack = await forms[form].lack(folder);
-    if (lack === undefined) return form;
+async function chooseForm(
+  { form: wanted, volume, wasDirectory }: MakeOrder,
+  folder: string,
+  enforcesSizes = false,
+): Promise<VolumeForm> {
+  const usual = (Object.keys(forms) as VolumeForm[]).filter(
+    (form) => form !== "directory" || !enforcesSizes || wasDirectory,
+  );
+  let lack = "";
+  for (const form of wanted === "auto" ? usual : [wanted]) {
+    const found = await forms[form].lack(folder);
+    if (found === undefined) return form;
+    lack = found;
   }
   throw new Error(
-    `the form '${wanted}' is not possible there (${lack ?? ""}): choose another form or node`,
+    wanted === "auto"
+      ? `its size cannot be enforced there, because the form 'image' is not possible (${lack}): mend that, or add 'form: "directory"' to volume '${volume}', which may then fill the node's disk`
+      : `the form '${wanted}' is not possible there (${lack}): choose another form or node`,
   );
 }
 

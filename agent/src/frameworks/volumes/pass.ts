@@ -130,6 +130,7 @@ export class Pass {
       volume,
       uid,
       form,
+      ...(this.member.copy?.form === "directory" && { wasDirectory: true as const }),
       owner,
       ...more,
       adopted: copy.adopted,

@@ -44,6 +44,8 @@ export interface MakeOrder extends Pick<
 > {
   readonly kind: "make";
   readonly form: VolumeSpec["form"];
+  /** The volume has lived in a directory so far, so `auto` may choose one on any node. */
+  readonly wasDirectory?: true | undefined;
   readonly owner?: string | undefined;
   /** For a volume's first data: the storage refuses if it has other copies of that name than these. */
   readonly known?: readonly string[] | undefined;

@@ -70,8 +70,6 @@ export const credentialFields = {
 export const hookFields = {
   check: command({
     optional: true,
-    since: "0.3.0",
-    withoutIt: "a member on that agent's node is backed up whenever its task is ready",
     max: taskLimits.commandWords,
     says: "Runs in the task that uses the volume, before and after a backup's snapshot. A member is backed up only if its task is ready and this command exits with 0 within a minute.",
   }),
@@ -128,12 +126,10 @@ const backupFields = {
   pointInTime: flag({
     optional: true,
     unless: false,
-    since: "0.5.0",
     says: "The volume's program archives its log in the folder `archive`, so a restore can go to any time between two backups. `addPostgres` sets it.",
   }),
   drill: object({
     optional: true,
-    since: "0.5.0",
     fields: drillFields,
     says: "Regularly restores the newest backup into a second copy, checks that copy, and discards it.",
   }),
@@ -149,7 +145,6 @@ const restoreFields = {
   backup: text({ default: "latest", pattern: backupPattern, says: "Which of its backups." }),
   time: text({
     optional: true,
-    since: "0.5.0",
     pattern: zonedTimePattern,
     says: "In place of `backup`: the data as it was at this time. The backups must have been made with `pointInTime`.",
   }),
@@ -159,7 +154,6 @@ const restoreFields = {
 export const volumeFields = {
   name: text({
     pattern: volumePattern,
-    since: "0.2.0",
     says: "Services and jobs mount it by this name.",
   }),
   scope: serviceFields.scope,
@@ -171,14 +165,13 @@ export const volumeFields = {
   }),
   storage: text({
     optional: true,
-    since: "0.3.0",
     pattern: serviceFields.name.pattern,
     says: "The service that connects the nodes to a shared storage such as Ceph. The data is stored there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.",
   }),
   form: choice({
     words: ["auto", ...volumeForms],
     default: "auto",
-    says: "`image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`. A change applies from the next move.",
+    says: "`image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`, but on an SSH host a new volume never becomes a directory by itself. A change applies from the next move.",
   }),
   access: choice({
     words: ["single", "shared", "read_only"],
@@ -194,13 +187,10 @@ export const volumeFields = {
   names: flag({
     optional: true,
     unless: false,
-    since: "0.3.0",
     says: "`NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers while no task runs there, and while that node is dead. Default: false.",
   }),
   essential: flag({
     optional: true,
-    since: "0.4.0",
-    withoutIt: "'covey status' names only the nodes of volumes with one member",
     says: "Whether its program cannot work without any one member. `covey status` then names their nodes. Default: true if it has one member.",
   }),
   replaceAfterMs: whole({
@@ -220,13 +210,11 @@ export const volumeFields = {
   }),
   renamedFrom: text({
     optional: true,
-    since: "0.3.0",
     pattern: volumePattern,
     says: "The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.",
   }),
   owner: text({
     optional: true,
-    since: "0.3.0",
     pattern: {
       regex: /^[1-3]?\d{1,9}(:[1-3]?\d{1,9})?$/,
       rule: "a user's number, or UID:GID, such as '999:999'",
