@@ -170,6 +170,8 @@ export interface NodeView {
   readonly unhealthy: string | undefined;
   /** The use of the fuller one of the agent's and Docker's disks. undefined: it is below 90 %. */
   readonly fullDiskPercent?: number | undefined;
+  /** The tasks with the most files of their own on a nearly full disk, in words. */
+  readonly largestContainers?: string | undefined;
   /** The checks of its self-test that fail. undefined: none does. */
   readonly failedChecks?: readonly CheckResult[] | undefined;
   /** The ports at which its links were lately refused. undefined: none. */

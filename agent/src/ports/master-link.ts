@@ -23,6 +23,7 @@ export type AgentMessage =
       readonly unhealthy: string | undefined;
       readonly certificateEnds?: NodeInfo["certificateEnds"];
       readonly fullDiskPercent?: number | undefined;
+      readonly largestContainers?: string | undefined;
       readonly failedChecks?: NodeInfo["failedChecks"];
       readonly refusedLinks?: NodeInfo["refusedLinks"];
     }

@@ -119,8 +119,8 @@ export class Attachment {
 
   /** Sends the health and the certificate's end, if they differ from those in the last `attach`. */
   tellChanges(): void {
-    const { unhealthy, certificateEnds, fullDiskPercent, failedChecks, refusedLinks } =
-      this.source.info();
+    const info = this.source.info();
+    const { unhealthy, certificateEnds, fullDiskPercent, failedChecks, refusedLinks } = info;
     // An `attach` carries nothing of the disk, the self-test or the links.
     if (
       unhealthy !== this.told?.unhealthy ||
@@ -132,6 +132,7 @@ export class Attachment {
         unhealthy,
         certificateEnds,
         fullDiskPercent,
+        largestContainers: info.largestContainers,
         failedChecks,
         refusedLinks,
       });

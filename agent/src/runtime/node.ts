@@ -91,6 +91,7 @@ export class CoveyNode {
   private leaving: Promise<void> | undefined;
   private departing = false;
   private failedChecks: NodeInfo["failedChecks"];
+  private largestContainers: string | undefined;
   private refusedLinks: NodeInfo["refusedLinks"];
 
   constructor(
@@ -200,6 +201,11 @@ export class CoveyNode {
     this.tellHealth();
   }
 
+  foundLargest(containers: string | undefined): void {
+    this.largestContainers = containers;
+    this.tellHealth();
+  }
+
   certificateChanged(): void {
     this.attachment.tellChanges();
   }
@@ -251,6 +257,7 @@ export class CoveyNode {
       voter: this.voterRole.election.isVoter,
       unhealthy: this.departing ? leavingReason : this.worker.unhealthy,
       fullDiskPercent: this.worker.fullDiskPercent,
+      largestContainers: this.largestContainers,
       failedChecks: this.failedChecks,
       refusedLinks: this.refusedLinks,
       certificateEnds: this.options.certificateEnds?.(),
@@ -261,11 +268,12 @@ export class CoveyNode {
   private tellHealth(): void {
     if (this.departing) return;
     const { unhealthy, fullDiskPercent } = this.worker;
-    const { failedChecks, refusedLinks } = this;
+    const { largestContainers, failedChecks, refusedLinks } = this;
     this.attachment.send({
       kind: "health",
       unhealthy,
       fullDiskPercent,
+      largestContainers,
       failedChecks,
       refusedLinks,
     });

@@ -18,6 +18,7 @@ export function nodeInfoOf(
     | "voter"
     | "unhealthy"
     | "fullDiskPercent"
+    | "largestContainers"
     | "failedChecks"
     | "refusedLinks"
     | "startedAtMs"

@@ -132,6 +132,7 @@ const agentMessage: fc.Arbitrary<AgentMessage> = fc.oneof(
   fc.record({
     kind: fc.constant("health" as const),
     unhealthy: maybe(text),
+    largestContainers: text,
     refusedLinks: fc.array(
       fc.record({ target: text, protocol: text, port: fc.nat(65_535), client: maybe(text) }),
       { minLength: 1 },

@@ -78,6 +78,7 @@ function agentMessages(): Messages {
       fullDiskPercent: ["uint32", 2, "optional"],
       failedChecks: ["FailedCheck", 4, "repeated"],
       refusedLinks: ["RefusedLink", 5, "repeated"],
+      largestContainers: ["string", 6, "optional"],
     }),
     RefusedLink: message({
       target: ["string", 1],

@@ -41,6 +41,7 @@ export function encodeAgentMessage(message: AgentMessage): object {
         health: {
           unhealthy: message.unhealthy,
           fullDiskPercent: message.fullDiskPercent,
+          largestContainers: message.largestContainers,
           failedChecks: message.failedChecks,
           refusedLinks: message.refusedLinks,
           certificateEnds: message.certificateEnds,
@@ -78,6 +79,7 @@ export function decodeAgentMessage(value: unknown): AgentMessage {
       ...decodeFailedChecks(health),
       ...decodeRefusedLinks(health),
       fullDiskPercent: health.optional("fullDiskPercent", (field) => health.integer(field)),
+      largestContainers: health.optional("largestContainers", (field) => health.text(field)),
     };
   }
   if (wire.has("kept")) return { kind: "kept", tasks: wire.message("kept").texts("tasks") };

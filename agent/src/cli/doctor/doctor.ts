@@ -184,7 +184,7 @@ function choose(
 /** Only the master knows what the node has measured, and only if the disk is nearly full. */
 function checkDisk(node: NodeView | undefined): CheckResult[] {
   if (node?.fullDiskPercent === undefined) return [];
-  const { severity, message } = fullDiskVerdict(node.fullDiskPercent);
+  const { severity, message } = fullDiskVerdict(node.fullDiskPercent, node.largestContainers);
   return [{ check: "disk", status: severity, message }];
 }
 

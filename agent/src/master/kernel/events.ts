@@ -66,6 +66,7 @@ export type KernelEvent =
       readonly unhealthy: string | undefined;
       readonly certificateEnds?: NodeInfo["certificateEnds"];
       readonly fullDiskPercent?: number | undefined;
+      readonly largestContainers?: string | undefined;
       readonly failedChecks?: NodeInfo["failedChecks"];
       readonly refusedLinks?: NodeInfo["refusedLinks"];
     }

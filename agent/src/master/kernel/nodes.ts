@@ -245,12 +245,18 @@ export function changeHealth(
   {
     unhealthy,
     fullDiskPercent,
+    largestContainers,
     failedChecks,
     refusedLinks,
     certificateEnds,
   }: Pick<
     NodeInfo,
-    "unhealthy" | "fullDiskPercent" | "failedChecks" | "refusedLinks" | "certificateEnds"
+    | "unhealthy"
+    | "fullDiskPercent"
+    | "largestContainers"
+    | "failedChecks"
+    | "refusedLinks"
+    | "certificateEnds"
   >,
 ): void {
   const node = state.nodes.get(name);
@@ -259,6 +265,7 @@ export function changeHealth(
     ...node.info,
     unhealthy,
     fullDiskPercent,
+    largestContainers,
     failedChecks,
     refusedLinks,
     ...(certificateEnds && { certificateEnds }),

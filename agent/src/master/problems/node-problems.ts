@@ -35,7 +35,10 @@ function selfTestProblems({ name, failedChecks = [] }: NodeView): RaisedProblem[
   }));
 }
 
-function diskProblems({ name, fullDiskPercent: percent }: NodeView): RaisedProblem[] {
+function diskProblems(node: NodeView): RaisedProblem[] {
+  const { name, fullDiskPercent: percent, largestContainers } = node;
   if (percent === undefined) return [];
-  return [{ kind: "node", name, cause: "disk-full", ...fullDiskVerdict(percent) }];
+  return [
+    { kind: "node", name, cause: "disk-full", ...fullDiskVerdict(percent, largestContainers) },
+  ];
 }

@@ -86,6 +86,7 @@ function attachedPart(
   | "attached"
   | "unhealthy"
   | "fullDiskPercent"
+  | "largestContainers"
   | "failedChecks"
   | "refusedLinks"
   | "attributes"
@@ -103,6 +104,7 @@ function attachedPart(
     attached: node.attached,
     unhealthy,
     fullDiskPercent,
+    largestContainers: node.info.largestContainers,
     failedChecks: node.info.failedChecks,
     refusedLinks: node.info.refusedLinks,
     attributes,

@@ -18,12 +18,17 @@ function percentOf(used: number, free: number): number {
 }
 
 /** The verdict of the list of problems and of `covey doctor` on a node's `fullDiskPercent`. */
-export function fullDiskVerdict(percent: number): {
+export function fullDiskVerdict(
+  percent: number,
+  largestContainers?: string,
+): {
   readonly severity: "warning" | "error";
   readonly message: string;
 } {
+  const largest =
+    largestContainers === undefined ? "" : `. The largest containers: ${largestContainers}`;
   return {
     severity: percent >= fullDisk.errorPercent ? "error" : "warning",
-    message: `the disk of its agent or of Docker is ${percent} % full, in bytes ('df -h') or in inodes ('df -i'): delete files there, or enlarge it`,
+    message: `the disk of its agent or of Docker is ${percent} % full, in bytes ('df -h') or in inodes ('df -i'): delete files there, or enlarge it${largest}`,
   };
 }

@@ -1,5 +1,5 @@
+import { ofOwner } from "../../model/task/owner-in-words";
 import type { TaskSpec } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
 import type { TaskReport } from "./step";
 
 /** A container as `decide` sees it. */
@@ -70,9 +70,7 @@ function describeExit(exitCode: number | undefined): string {
 
 /** Docker reports the same for a container at its limit and for the victim of a full node. */
 function memoryLack({ memMiB, memLimitMiB = memMiB, labels }: TaskSpec): string {
-  const kind = (["job", "service"] as const).find((one) => labels[taskLabels[one]] !== undefined);
-  // The task of another framework belongs to no job and no service.
-  const of = kind === undefined ? "" : ` of ${kind} '${labels[taskLabels[kind]] ?? ""}'`;
+  const of = ofOwner({ labels });
   return memLimitMiB === memMiB
     ? `it used more than its ${memMiB} MiB of memory: raise 'memory'${of}, and 'memoryLimit' if it is set`
     : `it used more than its limit of ${memLimitMiB} MiB of memory, or its node had none to spare: raise 'memoryLimit'${of}, or its 'memory' of ${memMiB} MiB`;

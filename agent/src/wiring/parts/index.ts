@@ -22,6 +22,7 @@ import { principalsPart } from "./principals";
 import { renewalPart } from "./renewal";
 import { routesPart } from "./routes";
 import { NodeSelfTest } from "./self-test";
+import { shortagePart } from "./shortage";
 import { taskAccessPart } from "./task-access";
 import { volumesPart } from "./volumes";
 
@@ -68,6 +69,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       jobOutputPart(context, containers),
       history,
       logs,
+      shortagePart(context, containers),
       backups,
       // A task's rules are set only after the self-test has released its port.
       selfTest,

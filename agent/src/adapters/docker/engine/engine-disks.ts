@@ -1,5 +1,6 @@
 import { stat, statfs } from "node:fs/promises";
 import { usedPercent } from "../../../model/node/disk-use";
+import type { Room } from "../../../ports/gauges";
 
 /** Fields of Docker's answer to `GET /info`. */
 export interface EngineInfo {
@@ -11,6 +12,7 @@ interface MeasuredDisk {
   readonly usedBytes: number;
   readonly totalBytes: number;
   readonly usedPercent?: number;
+  readonly inodes?: Room;
   /** Equal for all directories on this disk. */
   readonly device: number;
 }
@@ -31,6 +33,7 @@ export const measureDisk: Measure = async (directory) => {
       totalBytes,
       usedBytes: totalBytes - bavail * bsize,
       usedPercent: usedPercent(found),
+      inodes: { free: found.ffree, total: found.files },
       device: dev,
     };
   } catch {

@@ -22,18 +22,23 @@ export function readMachineUse(root = ""): MeterReading {
 
 /** Learns from one container where the engine puts cgroups. undefined: the agent cannot see them. */
 export function findCgroups(id: string, pid: number, root = ""): CgroupReader | undefined {
+  const readers = cgroupNames(id, pid, root).flatMap((nameOf) =>
+    [readV2, readV1].map(
+      (read): CgroupReader =>
+        (one) =>
+          unlessFailing(() => read(`${root}/sys/fs/cgroup`, nameOf(one))),
+    ),
+  );
+  return readers.find((read) => read(id) !== undefined);
+}
+
+/** The ways in which a container's cgroup may be named below the mount, by the example of one. */
+export function cgroupNames(id: string, pid: number, root: string): ((id: string) => string)[] {
   const listed = unlessFailing(() => textOf(`${root}/proc/${pid}/cgroup`)) ?? "";
   const [, before, after = ""] = new RegExp(`:/([^\\n]*)${id}([^/\\n]*)`).exec(listed) ?? [];
   // In a container, the mounted hierarchy may begin below the root of the listed path.
   const prefixes = before?.split("/").map((_part, at, parts) => parts.slice(at).join("/")) ?? [];
-  const readers = prefixes.flatMap((prefix) =>
-    [readV2, readV1].map(
-      (read): CgroupReader =>
-        (one) =>
-          unlessFailing(() => read(`${root}/sys/fs/cgroup`, `${prefix}${one}${after}`)),
-    ),
-  );
-  return readers.find((read) => read(id) !== undefined);
+  return prefixes.map((prefix) => (one) => `${prefix}${one}${after}`);
 }
 
 function readV2(mount: string, group: string): MeterReading {
@@ -55,15 +60,15 @@ function readV1(mount: string, group: string): MeterReading {
 }
 
 /** Blocks, because these files are in memory and the thread pool would cost more than the read. */
-function textOf(file: string): string {
+export function textOf(file: string): string {
   return readFileSync(file, "utf8");
 }
 
-function numberIn(text: string, pattern: RegExp): number {
+export function numberIn(text: string, pattern: RegExp): number {
   return Number(pattern.exec(text)?.[1] ?? 0);
 }
 
-function unlessFailing<T>(read: () => T): T | undefined {
+export function unlessFailing<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch {
