@@ -365,6 +365,7 @@ describe("whatever Terraform knows only later", () => {
       overlap: "queue",
       missed: "all",
       missedWithin: Duration.days(1),
+      beforeUpdate: "migrate",
       mayRepeat: true,
       runOnDeploy: true,
       yields: true,

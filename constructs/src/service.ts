@@ -393,10 +393,10 @@ function readinessOf(
   readiness: Health,
   ports: readonly ServicePort[],
 ): ServiceReadiness {
-  const { graceMs, maxFailures, ...asked } = healthOf(service, readiness, ports);
-  if (graceMs !== undefined || maxFailures !== undefined)
+  const { graceMs, replaceAfterMs, maxFailures, ...asked } = healthOf(service, readiness, ports);
+  if ((graceMs ?? replaceAfterMs ?? maxFailures) !== undefined)
     throw new Error(
-      `service '${service}': readiness has no graceMs and no maxFailures, as nothing is killed for it; leave them out`,
+      `service '${service}': readiness has no graceMs and no maxFailures, and no replaceAfterMs, as nothing is killed for it; leave them out`,
     );
   return asked;
 }

@@ -376,6 +376,7 @@ export const serviceInputFields = {
     inPlace: true,
     optional: true,
     unless: true,
+    since: "0.6.0",
     says: "Without `health` and `readiness`, an instance is ready while it listens on its first TCP port. `false`: it is ready as soon as it runs. Default: true.",
   }),
   readiness: object({ ...serviceFields.readiness, fields: askedFields }),
