@@ -122,6 +122,7 @@ function web(downAfterMs: number): ServiceInput {
     health: { kind: "http", path: "/", port: "http" },
     scale: { min: 1, max: 8, on: { kind: "cpu", each: 0.7 }, downAfterMs },
     cpus,
+    container: { cpuHardLimit: true },
     memMiB: 32,
   };
 }

@@ -49,7 +49,7 @@ function program(cluster: Cluster): void {
       "spark.eventLog.compress": "false",
       ...application.conf,
     };
-    const driver = { cpus: 0.5, container: { cpuHardLimit: false } };
+    const driver = { cpus: 0.5 };
     cluster.addJob(name, spark.submit({ ...driver, ...application, conf }));
   };
   const count = { application: "hdfs:///apps/lines.jar", mainClass: "SparkLines" };

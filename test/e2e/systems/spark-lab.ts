@@ -44,7 +44,6 @@ export function squaresOn(driverHost: string): SparkApplication {
     constraints: [Constraint.cluster("node", driverHost)],
     // Two drivers must fit beside all else that their host may have.
     cpus: 0.5,
-    container: { cpuHardLimit: false },
   };
 }
 
