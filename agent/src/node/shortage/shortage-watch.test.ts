@@ -10,6 +10,8 @@ type Amounts = Record<"memory" | "mebibytes" | "inodes", number>;
 
 interface Tenant extends Amounts {
   readonly shareMiB: number;
+  /** Default: the container's id. */
+  readonly taskId?: string;
   isRunning: boolean;
 }
 
@@ -38,7 +40,7 @@ class Machine {
       disk: () => this.looked({ mebibytes: this.room("mebibytes"), inodes: this.room("inodes") }),
       ownFiles: () => {
         this.calls.counts++;
-        const all = [...this.tenants].map(([id, one]) => ({ ...one, containerId: id, taskId: id }));
+        const all = [...this.tenants].map(([id, one]) => ({ taskId: id, ...one, containerId: id }));
         return Promise.resolve(all);
       },
     },
@@ -139,9 +141,9 @@ describe("a node that is short of disk", () => {
     );
   });
 
-  it("removes an ended container before it ends a task with more", async () => {
+  it.each(["old", "web"])("removes the ended container of %s before a larger task", async (taskId) => {
     machine.add("web", { mebibytes: 20_000 });
-    machine.add("old", { mebibytes: 12_000, isRunning: false });
+    machine.add("old", { mebibytes: 12_000, isRunning: false, taskId });
     await machine.run(60_000);
     expect([[...machine.tenants.keys()], machine.messages.size]).toEqual([["web"], 0]);
   });

@@ -131,8 +131,13 @@ export class ShortageWatch {
     room: DiskRoom,
     all: readonly OwnFiles[],
   ): { readonly files: OwnFiles; readonly spec: TaskSpec | undefined } | undefined {
-    const live = new Map(this.live().map(({ spec }) => [spec.id, spec]));
-    const owned = all.map((files) => ({ files, spec: live.get(files.taskId) }));
+    const live = new Map(this.live().map((task) => [task.spec.id, task]));
+    const owned = all.map((files) => {
+      const task = live.get(files.taskId);
+      // A framework may use an ended task's id again.
+      const isItsOwn = (task?.status.containerId ?? files.containerId) === files.containerId;
+      return { files, spec: isItsOwn ? task?.spec : undefined };
+    });
     const ended = owned.filter(({ spec }) => !spec);
     const found = [ended, owned].flatMap((group) =>
       diskKinds.map((kind) => {
