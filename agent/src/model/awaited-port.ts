@@ -27,7 +27,9 @@ export function portReadinessOf(service: Shape): HealthCheck | undefined {
     kind: "tcp",
     port: port.name,
     path: askedFields.path.default,
-    intervalMs: askedFields.intervalMs.default,
+    // Nearly every task has this check, so it runs at half the usual pace.
+    intervalMs: 2000,
+    minFailures: 2,
     timeoutMs: askedFields.timeoutMs.default,
     ...readinessPace,
     passive: true,

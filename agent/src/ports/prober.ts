@@ -22,6 +22,20 @@ export interface Listener {
   readonly port: number;
 }
 
+/**
+ * The TCP sockets in a running container's network. undefined: the agent cannot see them, as when Docker
+ * runs in a virtual machine.
+ */
+export interface ContainerSockets {
+  /** How many listen or are connected. This costs next to nothing. */
+  count(pid: number): number | undefined;
+  /** This costs some milliseconds of a processor. It may stop when one of them `isEnough`. */
+  listeners(
+    container: { readonly id: string; readonly pid: number },
+    isEnough: (one: Listener) => boolean,
+  ): Promise<readonly Listener[] | undefined>;
+}
+
 /** Probes a task's port once. undefined: healthy. */
 export interface Prober {
   http(
@@ -38,14 +52,7 @@ export interface Prober {
     timeoutMs: number,
   ): Promise<ProbeFault | undefined>;
   tcp(address: string, port: number, timeoutMs: number): Promise<ProbeFault | undefined>;
-  /**
-   * The sockets in a running container's network. It may stop at the first for which `isEnough` holds.
-   * undefined: the agent cannot see them, as when Docker runs in a virtual machine.
-   */
-  readonly listeners?: (
-    container: { readonly id: string; readonly pid: number },
-    isEnough: (one: Listener) => boolean,
-  ) => Promise<readonly Listener[] | undefined>;
+  readonly sockets?: ContainerSockets;
   /**
    * Whether programs on this machine wait for a processor most of the time. A late answer then
    * says more about the node than about the task. undefined: nobody can tell.

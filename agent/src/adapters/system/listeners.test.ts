@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { listenersIn } from "./listeners";
+import { listenersIn, socketCount } from "./listeners";
 
 const container = { id: "c0ffee", pid: 7 };
 const never = (): boolean => false;
@@ -45,6 +45,14 @@ it("reads a table of many sockets whole, also on a kernel without IPv6", async (
   const ports = Array.from({ length: 200 }, (_, index) => 0x1000 + index);
   write("net/tcp", ...ports.map((port) => row(`00000000:${port.toString(16).toUpperCase()}`)));
   expect((await listenersIn(container, never, proc))?.map(({ port }) => port)).toEqual(ports);
+});
+
+it("counts the sockets of both families", () => {
+  expect(socketCount(7, proc)).toBeUndefined();
+  write("net/sockstat", "sockets: used 9", "TCP: inuse 2 orphan 0 tw 7", "UDP: inuse 5");
+  expect(socketCount(7, proc)).toBe(2);
+  write("net/sockstat6", "TCP6: inuse 1", "UDP6: inuse 4");
+  expect(socketCount(7, proc)).toBe(3);
 });
 
 it("knows nothing if the process is gone, or is not the container's", async () => {

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { open, readFile } from "node:fs/promises";
 import type { Listener } from "../../ports/prober";
 
@@ -5,6 +6,20 @@ import type { Listener } from "../../ports/prober";
 const chunkBytes = 1024;
 /** The state of a socket that listens (include/net/tcp_states.h). */
 const listening = "0A";
+
+export function socketCount(pid: number, proc = "/proc"): number | undefined {
+  const ofV4 = inUse(`${proc}/${pid}/net/sockstat`);
+  return ofV4 === undefined ? undefined : ofV4 + (inUse(`${proc}/${pid}/net/sockstat6`) ?? 0);
+}
+
+function inUse(file: string): number | undefined {
+  try {
+    const count = /^TCP6?: inuse (\d+)/m.exec(readFileSync(file, "utf8"))?.[1];
+    return count === undefined ? undefined : Number(count);
+  } catch {
+    return undefined;
+  }
+}
 
 /**
  * Reads the sockets of a container's network from Linux's tables, which every user may read. A
@@ -27,7 +42,10 @@ export async function listenersIn(
   }
 }
 
-/** The table lists listening sockets first, so thousands of connections after them are not read. */
+/**
+ * The table lists listening sockets first, so thousands of connections after them are not read. To find
+ * its end, the kernel searches the buckets of all networks, which are 262144 with 32 GiB of memory.
+ */
 async function listenersOf(table: string): Promise<Listener[]> {
   const file = await open(table);
   const buffer = Buffer.alloc(chunkBytes);
@@ -37,7 +55,7 @@ async function listenersOf(table: string): Promise<Listener[]> {
       text += buffer.toString("latin1", 0, bytesRead);
       const rows = [...text.matchAll(/\d: (\w+):(\w{4}) \w+:\w{4} (\w\w) /g)];
       const found = rows.filter((row) => row[3] === listening);
-      if (bytesRead > 0 && found.length === rows.length) continue;
+      if (bytesRead === chunkBytes && found.length === rows.length) continue;
       return found.map(([, address = "", port = ""]) => ({
         address: addressOf(address),
         port: Number.parseInt(port, 16),

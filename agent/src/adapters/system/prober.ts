@@ -1,7 +1,7 @@
 import { request } from "node:http";
 import { connect } from "node:net";
 import { nothingListens, tooLate } from "../../ports/prober";
-import { listenersIn } from "./listeners";
+import { listenersIn, socketCount } from "./listeners";
 import { isOverloaded } from "./pressure";
 import type { HttpQuestion, ProbeFault, Prober } from "../../ports/prober";
 
@@ -17,7 +17,8 @@ const heldMs = 100;
 
 /** Probes tasks over the network, each time on a new connection. gRPC has its own adapter. */
 export function createProber(): Omit<Prober, "grpc"> {
-  return { http: probeHttp, tcp: probeTcp, listeners: listenersIn, overloaded: isOverloaded };
+  const sockets = { count: socketCount, listeners: listenersIn };
+  return { http: probeHttp, tcp: probeTcp, sockets, overloaded: isOverloaded };
 }
 
 function probeHttp(

@@ -1,15 +1,29 @@
 import { benchTask, WorkerBench } from "../../../test/benches/worker-bench";
 import { portReadinessOf } from "../../model/awaited-port";
 import type { TaskSpec } from "../../model/task/task";
-import type { Listener } from "../../ports/prober";
+import type { ContainerSockets, Listener } from "../../ports/prober";
 
 const readiness = portReadinessOf(benchTask("t1"));
 const at = (address: string, port = 80): Listener => ({ address, port });
 
+let connections: number;
+let readings: number;
+
+beforeEach(() => {
+  connections = readings = 0;
+});
+
 /** Every connection to the task's port succeeds, as behind Docker's proxy. */
-async function launched(sockets: () => Listener[] | undefined, more: Partial<TaskSpec> = {}) {
+async function launched(listening: () => Listener[] | undefined, more: Partial<TaskSpec> = {}) {
   const bench = new WorkerBench();
-  Object.assign(bench.prober, { listeners: () => Promise.resolve(sockets()) });
+  const sockets: ContainerSockets = {
+    count: () => listening() && connections + (listening()?.length ?? 0),
+    listeners: () => {
+      readings++;
+      return Promise.resolve(listening());
+    },
+  };
+  Object.assign(bench.prober, { sockets });
   const look = bench.containers.look.bind(bench.containers);
   bench.containers.look = (id) => look(id).then((found) => found && { ...found, pid: 7 });
   await bench.start();
@@ -52,6 +66,30 @@ it("a task is in DNS while it listens, says each new reason once, and is never e
     "healthy",
     "nothing listens on port 80",
   ]);
+});
+
+it("the costly table is read rarely, and still a port that closes is noticed", async () => {
+  let sockets: Listener[] = [];
+  const bench = await launched(() => sockets);
+  const isReadyAfter = (ms: number) =>
+    bench.clock.advanceSettled(ms).then(() => bench.last("t1").healthy);
+  expect(readings).toBe(1);
+  sockets = [at("0.0.0.0")];
+  for (let minute = 0; minute < 10; minute++) {
+    connections = minute % 3;
+    expect(await isReadyAfter(60_000)).toBe(true);
+  }
+  expect(readings).toBeLessThanOrEqual(12);
+  [sockets, connections] = [[], 0];
+  expect(await isReadyAfter(4000)).toBe(false);
+
+  // The number of sockets hides both changes.
+  connections = 1;
+  await bench.clock.advanceSettled(4000);
+  [sockets, connections] = [[at("0.0.0.0")], 0];
+  expect(await isReadyAfter(2000)).toBe(true);
+  [sockets, connections] = [[], 1];
+  expect(await isReadyAfter(64_000)).toBe(false);
 });
 
 it("an agent that cannot see the sockets connects to the port", async () => {

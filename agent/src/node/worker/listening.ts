@@ -1,5 +1,6 @@
 /** Finds out whether a task listens on its port, without a connection to it. */
 import type { TaskPort, TaskSpec } from "../../model/task/task";
+import type { Clock } from "../../ports/clock";
 import type { Containers, FoundContainer } from "../../ports/containers";
 import type { Listener, ProbeFault, Prober } from "../../ports/prober";
 
@@ -8,8 +9,21 @@ type Probe = () => Promise<ProbeFault | undefined>;
 interface World {
   readonly prober: Prober;
   readonly containers: Containers;
+  readonly clock: Clock;
   readonly address: string;
 }
+
+/** One reading of a container's listeners. */
+interface Reading {
+  readonly fault: string | undefined;
+  readonly listeners: number;
+  /** All its sockets at that time. undefined: the kernel does not count them. */
+  readonly count: number | undefined;
+  readonly atMs: number;
+}
+
+/** A reading is costly, so it stands for this long unless the number of sockets speaks against it. */
+const standsMs = { listening: 60_000, silent: 1000 };
 
 /** Docker's DNS server listens there in containers on a network of their own. */
 const dockerDns = "127.0.0.11";
@@ -19,21 +33,33 @@ const portsNamed = 5;
 export function listeningProbe(
   spec: TaskSpec,
   { containerPort: port }: TaskPort,
-  { prober, containers, address }: World,
+  { prober: { sockets }, containers, clock, address }: World,
   connects: Probe,
 ): Probe {
-  const { listeners } = prober;
-  if (!listeners) return connects;
+  if (!sockets) return connects;
   const nodeAddress = spec.network === "host" ? address : undefined;
   const serves = (one: Listener): boolean => one.port === port && isReached(one, nodeAddress);
   let container: FoundContainer | undefined;
+  let last: Reading | undefined;
   return async () => {
     container ??= await containers.look(spec.id);
     const { id = "", pid } = container ?? {};
-    const found = pid === undefined ? undefined : await listeners({ id, pid }, serves);
+    if (pid === undefined) return connects();
+    const [count, atMs] = [sockets.count(pid), clock.nowMs()];
+    if (last && stands(last, count, atMs)) return last.fault;
+    const found = await sockets.listeners({ id, pid }, serves);
     if (!found) return connects();
-    return found.some(serves) ? undefined : explain(found, port, nodeAddress !== undefined);
+    const fault = found.some(serves) ? undefined : explain(found, port, nodeAddress !== undefined);
+    last = { fault, listeners: found.length, count, atMs };
+    return fault;
   };
+}
+
+function stands(last: Reading, count: number | undefined, nowMs: number): boolean {
+  const ageMs = nowMs - last.atMs;
+  if (count === undefined) return false;
+  if (last.fault === undefined) return count >= last.listeners && ageMs < standsMs.listening;
+  return count === last.count && (count === 0 || ageMs < standsMs.silent);
 }
 
 /** Clients come by IPv4, to the node's address or else to one of the container's own. */

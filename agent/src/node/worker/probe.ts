@@ -1,5 +1,6 @@
 import type { HealthCheck } from "../../model/task/health";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
+import type { Clock } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Containers, ExecEnv } from "../../ports/containers";
 import type { ProbeFault, Prober } from "../../ports/prober";
@@ -16,6 +17,7 @@ export type Probe = () => Promise<ProbeFault | undefined>;
 export interface ProbeWorld {
   readonly prober: Prober;
   readonly containers: Containers;
+  readonly clock: Clock;
   /**
    * Limits commands in containers, because each starts a process there and too many would slow the
    * engine.

@@ -39,9 +39,9 @@ export class TaskReporter {
     private readonly options: CompiledWorkerOptions,
     private readonly kick: (task: Task) => void,
   ) {
-    const { prober, containers } = deps;
+    const { prober, containers, clock } = deps;
     const commands = new Semaphore(options.commandsAtOnce);
-    this.probing = { prober, containers, commands, address: options.address };
+    this.probing = { prober, containers, clock, commands, address: options.address };
   }
 
   report(task: Task, report: TaskReport): void {
