@@ -224,6 +224,10 @@ export const subjects: readonly Subject[] = [
     tests: "no-flags",
   },
   {
+    sources: agent("node/shortage/ adapters/docker/tasks/ model/task/usual-limits.ts"),
+    tests: "shortage",
+  },
+  {
     sources: [
       ...agent("client/ lib/websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),
       ...provider("client/"),
