@@ -1,3 +1,4 @@
+import { explainTooOld } from "../../contract/index";
 import type { Member } from "../../model/mesh/member";
 import type { NodeInfo } from "../../model/node/node-info";
 import type { AgentConnection, MasterMessage } from "../../ports/master-link";
@@ -13,7 +14,8 @@ export class AgentLinks {
 
   /** Returns false if the agent was refused. It is told why. */
   attach(connection: AgentConnection, node: NodeInfo, members: readonly Member[]): boolean {
-    const refusal = refusalOf(connection.node, node, members);
+    const refusal =
+      refusalOf(connection.node, node, members) ?? explainTooOld(node.name, node.version);
     if (refusal !== undefined) {
       connection.close(refusal);
       return false;

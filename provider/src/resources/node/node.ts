@@ -45,6 +45,7 @@ import { hasOnlyNewSshAddress, isMoved, isOfOtherCluster, refuseHarmfulMove } fr
 import { nodeSchema } from "./schema/schema";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { targetOf } from "./target";
+import { checkUpgrade } from "./upgrade";
 
 type Write = WriteContext<typeof nodeSchema, ProviderData>;
 
@@ -92,6 +93,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     const plan = prior?.status === "lost" ? planOfLost(planned.plan, prior) : planned.plan;
     if (prior?.status === "refused") await checkLogin(context, plan, prior);
     if (prior) await refuseHarmfulMove(context, plan, prior);
+    if (prior) await checkUpgrade(context, plan, prior);
     planEncryption(context, plan, prior);
     planNetwork(context, plan, prior);
     planLogs(context, plan, prior);

@@ -1,0 +1,57 @@
+/** What a plan checks before it gives a running node another agent. */
+import { explainTooOld, version } from "@covey/agent/contract";
+import { PluginError } from "../../plugin";
+import type { Context } from "./engine-of";
+import { accessInState, askAgent, clusterClient, type NodeAccess, othersOf } from "./node-access";
+import type { NodeModel, NodePlan } from "./schema/schema";
+
+/** @throws PluginError if the node's agent is too old to work beside those of this version */
+export async function checkUpgrade(
+  context: Context,
+  plan: NodePlan,
+  prior: NodeModel,
+): Promise<void> {
+  const access = accessInState(prior);
+  if (!access || prior.status === "lost" || plan.agent_hash === prior.agent_hash) return;
+  const { readMs } = context.providerData.nodeTiming;
+  const runs = (await askAgent(access, readMs))?.version;
+  if (runs === undefined || runs === version) return;
+  const why = explainTooOld(prior.name, runs);
+  if (why === undefined) return warnOfHostVariable(context, access);
+  // The node was off while the others moved up. Their master refuses it, so it disturbs nobody.
+  if ((await versionOfOthers(access, readMs)) === version) return;
+  throw new PluginError(
+    "The cluster is too old for this upgrade",
+    `Nothing was changed, because ${why}.`,
+  );
+}
+
+async function versionOfOthers(
+  access: NodeAccess,
+  deadlineMs: number,
+): Promise<string | undefined> {
+  const others = othersOf(access);
+  if (others.length === 0) return undefined;
+  const client = clusterClient(access, others);
+  try {
+    return (await client.agent({ signal: AbortSignal.timeout(deadlineMs) })).version;
+  } catch {
+    return undefined;
+  } finally {
+    client.close();
+  }
+}
+
+/** No attribute shows this change. Only a master of 0.5.0 still tells the mark `keepsHost`. */
+async function warnOfHostVariable(context: Context, access: NodeAccess): Promise<void> {
+  if (access.api !== access.voters[0]) return;
+  const client = clusterClient(access, access.voters);
+  const services = await client.services().catch(() => []);
+  client.close();
+  const names = services.filter(({ spec }) => "keepsHost" in spec).map(({ spec }) => spec.name);
+  if (names.length > 0)
+    context.diagnostics.warn(
+      "Services lose the variable HOST",
+      `Covey 0.1.0 has stored ${names.join(", ")}. Their running containers keep HOST, and later ones do not get it. If a program needs it, let it read COVEY_ADDRESS, or set 'container: { marathonVariables: true }'.`,
+    );
+}
