@@ -16,7 +16,7 @@ async function main(argv: readonly string[]): Promise<void> {
   } else if (command === "names" && option !== undefined && file !== undefined) {
     // Only an agent starts this (adapters/consul/names/names-process.ts).
     const { serveNames } = await import("./adapters/consul/names/serve-names.js");
-    await serveNames(option, file, more.includes("--replace-consul"));
+    await serveNames(option, file);
   } else if (command === "self-test-probe") {
     // Only an agent starts this, in a container (adapters/self-test/test-container.ts).
     await (await import("./adapters/self-test/probe.js")).runProbe(String(option));

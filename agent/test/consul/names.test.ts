@@ -10,7 +10,6 @@ import { ManagedConsul } from "../../src/adapters/consul/process/managed-consul"
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
 import { ManagedServers, dnsPort, net } from "./managed-servers";
-import { Questions } from "./questions";
 
 jest.setTimeout(60_000);
 
@@ -107,44 +106,15 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
     expect(await resolverFrom().resolve4("example.org")).toEqual(["192.0.2.1"]);
   });
 
-  test("is kept by an agent of another version", async () => {
+  test("is replaced by an agent with another program", async () => {
     const before = pid();
     const file = join(servers.root, "n1/names.pid.json");
     writeFileSync(file, readFileSync(file, "utf8").replace('"digest":"', '"digest":"older'));
     consul.detach();
     consul = await managed();
     await consul.start();
-    expect(pid()).toBe(before);
-  });
-
-  test("from before 0.4.0 is kept until a task needs it to answer links", async () => {
-    const before = pid();
-    const file = join(servers.root, "n1/names.json");
-    writeFileSync(file, readFileSync(file, "utf8").replace(/,"dockerSocket":"[^"]*"/, ""));
-    const pidFile = join(servers.root, "n1/names.pid.json");
-    writeFileSync(pidFile, readFileSync(pidFile, "utf8").replace(',"answersLinks":true', ""));
-    consul.detach();
-    consul = await managed();
-    await consul.start();
-    expect(pid()).toBe(before);
-    await Promise.all([consul.answerLinks(), consul.answerLinks()]);
-    const after = pid();
-    expect(after).not.toBe(before);
-    await consul.answerLinks();
-    expect(pid()).toBe(after);
-  });
-
-  test("takes the port from a Consul that had it, and answers until that is back", async () => {
-    await consul.stop({ leave: false });
-    const direct = await servers.start(await servers.options(0));
-    await waitFor("an answer", 20_000, () => resolverFrom().resolve4("web.service.consul"));
-    direct.detach();
-    const questions = new Questions([`${address}:${dnsPort}`], "web.service.consul");
-    consul = await managed();
-    await consul.start();
-    await questions.flow(20);
-    await questions.stop();
-    expect(questions.failures).toEqual([]);
+    expect(pid()).not.toBe(before);
+    expect(await resolverFrom().resolve4("web.service.consul")).toEqual([address]);
   });
 
   test("is started again when it is killed, and ends with Consul", async () => {

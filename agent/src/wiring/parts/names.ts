@@ -26,7 +26,7 @@ export function namesPart(
   return {
     beforeTaskStarts: async (spec) => {
       if (dockerNetworkOf(spec, docker) === aliasNetwork(docker)) await makeNetwork();
-      if (consul && ofTask(spec)) await Promise.all([write(), consul.answerLinks()]);
+      if (consul && ofTask(spec)) await write();
     },
     taskChanged: ({ spec }) => {
       if (consul && ofTask(spec)) void write();

@@ -3,10 +3,9 @@ import { createHash } from "node:crypto";
 import { closeSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { replaceFileSync } from "../../../lib/files/index";
-import { errorMessage } from "../../../model/error-message";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
-import { findProcess, isRunning, readText, terminate } from "../process/os-process";
+import { findProcess, isRunning, terminate } from "../process/os-process";
 import type { OsProcess } from "../process/os-process";
 import { processFiles } from "../process/process-config";
 import type { ProcessFiles } from "../process/process-config";
@@ -36,7 +35,6 @@ const frugalFlags = ["--optimize-for-size", "--expose-gc"];
 export class NamesProcess {
   private running: OsProcess | undefined;
   private timer: Timer | undefined;
-  private replacing: Promise<void> | undefined;
   private readonly files: ProcessFiles;
   private readonly settings: string;
 
@@ -54,8 +52,7 @@ export class NamesProcess {
 
   /**
    * Call this while Consul runs. Resolves when the name server answers; throws Error if it cannot.
-   * A name server with the same settings is taken over even if its program is older, because its
-   * replacement would lose some questions.
+   * A running one is taken over, unless its program or its settings have changed.
    */
   async start(): Promise<void> {
     const { at, resolvers, log } = this.options;
@@ -63,42 +60,16 @@ export class NamesProcess {
       log.warn(
         "/etc/resolv.conf names no resolver: until it does, containers cannot resolve names outside the cluster",
       );
-    this.running = runningNames(this.files.namesPid);
-    const before040 = JSON.stringify({
-      ...(JSON.parse(this.settings) as object),
-      dockerSocket: undefined,
-    });
-    if (readText(this.files.names) === before040) replaceFileSync(this.files.names, this.settings);
-    if (!this.running || readText(this.files.names) !== this.settings) await this.launchAndWait();
+    await this.renew();
     if (this.running) this.options.runs?.(this.running.pid);
     this.lookAgain();
   }
 
-  /**
-   * Call this before Consul is restarted. Today's name server then holds the questions until Consul
-   * is back. It ends a Consul that has its port, as that of version 0.1.0 does.
-   */
-  async beforeConsulRestarts(): Promise<void> {
+  /** Call this before Consul is restarted too: the name server holds the questions until Consul is back. */
+  async renew(): Promise<void> {
     const found = runningNames(this.files.namesPid);
-    if (found?.digest !== this.digest())
-      await this.launchAndWait(found ? [] : ["--replace-consul"]);
-  }
-
-  /**
-   * Replaces a name server that is too old to answer links. This waits for the first task that needs
-   * it, so that the upgrade itself loses no question.
-   */
-  async answerLinks(): Promise<void> {
-    const { log, runs } = this.options;
-    const found = runningNames(this.files.namesPid);
-    if (found && !found.answersLinks)
-      this.replacing ??= this.launchAndWait()
-        .then(() => this.running && runs?.(this.running.pid))
-        .catch((error: unknown) =>
-          log.error("DNS does not answer links", { error: errorMessage(error) }),
-        )
-        .finally(() => (this.replacing = undefined));
-    await this.replacing;
+    if (found?.digest === this.digest()) this.running = found;
+    else await this.launchAndWait();
   }
 
   /** Leaves the name server running for the next agent, until Consul is stopped for good. */
@@ -122,18 +93,18 @@ export class NamesProcess {
     const { clock, log } = this.options;
     this.timer?.cancel();
     this.timer = clock.after(untilRoundMs(clock, lookIntervalMs), () => {
-      if (!this.replacing && (!this.running || !isRunning(this.running))) {
+      if (!this.running || !isRunning(this.running)) {
         log.warn("the name server ended and is being restarted", { lastWords: this.said() });
-        this.running = this.launch([]);
+        this.running = this.launch();
         if (this.running) this.options.runs?.(this.running.pid);
       }
       this.lookAgain();
     });
   }
 
-  private async launchAndWait(flags: readonly string[] = []): Promise<void> {
+  private async launchAndWait(): Promise<void> {
     replaceFileSync(this.files.names, this.settings);
-    const launched = this.launch(flags);
+    const launched = this.launch();
     for (let waitedMs = 0; waitedMs < startDeadlineMs; waitedMs += pollMs) {
       if (!launched || !isRunning(launched)) break;
       if (runningNames(this.files.namesPid)?.pid === launched.pid) {
@@ -142,18 +113,16 @@ export class NamesProcess {
       }
       await delay(pollMs);
     }
-    // The previous name server may still run, and must not pass for one with these settings.
-    rmSync(this.files.names, { force: true });
     const { address, port } = this.options.at;
     throw new Error(`the name server does not listen at ${address}:${port}: ${this.said()}`);
   }
 
-  private launch(flags: readonly string[]): OsProcess | undefined {
+  private launch(): OsProcess | undefined {
     const { program, log } = this.options;
     const errors = openSync(this.files.namesErrors, "w", 0o600);
     try {
       const [command = "", ...more] = program;
-      const words = [...frugalFlags, ...more, "names", this.files.names, this.digest(), ...flags];
+      const words = [...frugalFlags, ...more, "names", this.files.names, this.digest()];
       const child = spawn(command, words, {
         // Its own session, so that signals to our terminal or process group do not reach it.
         detached: true,

@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { replaceFileSync } from "../../../lib/files/index";
 import { isPublicAddress } from "../../../model/private-address";
 import type { OsProcess } from "../process/os-process";
-import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";
+import { findProcess, isRunning, terminate } from "../process/os-process";
 import { processFiles } from "../process/process-config";
 import { systemResolvers } from "./system-resolvers";
 import type { Protocol, Server } from "./exchange";
@@ -29,8 +29,6 @@ interface NamesPid extends OsProcess {
    * SHA-256 of its settings and its program's modification time.
    */
   readonly digest: string;
-  /** Absent before version 0.4.0. */
-  readonly answersLinks?: true;
 }
 
 const resolverPort = 53;
@@ -42,49 +40,24 @@ const callDeadlineMs = 2000;
 /**
  * The process of the node's name server. Like Consul it outlives the agent, so that containers can
  * resolve names while no agent runs. It ends when Consul's pid file is removed, because Consul was
- * stopped for good or the node's data was deleted, and when Consul itself is configured to use its
- * port.
- * @param replacesConsul the running Consul has the port, and is about to be restarted without it
+ * stopped for good or the node's data was deleted.
  */
-export async function serveNames(
-  settingsFile: string,
-  digest: string,
-  replacesConsul: boolean,
-): Promise<void> {
+export async function serveNames(settingsFile: string, digest: string): Promise<void> {
   const files = processFiles(dirname(settingsFile));
   const settings = JSON.parse(readFileSync(settingsFile, "utf8")) as NamesSettings;
-  await takeOver(nameServerFor(settings, files.containerNames), () =>
-    replacesConsul ? findByConfig(files.config) : runningNames(files.namesPid),
-  );
+  await takeOver(nameServerFor(settings, files.containerNames), () => runningNames(files.namesPid));
   const pid: NamesPid = {
     pid: process.pid,
     startTicks: 0,
     ...findProcess(process.pid),
     digest,
-    answersLinks: true,
   };
   replaceFileSync(files.namesPid, JSON.stringify(pid));
   // This process makes so little garbage that V8 would keep the text of all of `covey.js`.
   globalThis.gc?.();
-  while (existsSync(files.pid) && !isConsuls(settings.at, files.config))
-    await delay(lookIntervalMs);
+  while (existsSync(files.pid)) await delay(lookIntervalMs);
   rmSync(files.namesPid, { force: true });
   process.exit(0);
-}
-
-/**
- * An agent older than the name server has taken over and configures Consul itself to listen here.
- * Consul cannot start until this process frees the port.
- */
-export function isConsuls({ port }: Server, configFile: string): boolean {
-  try {
-    const { ports } = JSON.parse(readFileSync(configFile, "utf8")) as {
-      readonly ports?: { readonly dns?: unknown };
-    };
-    return ports?.dns === port;
-  } catch {
-    return false;
-  }
 }
 
 function nameServerFor(settings: NamesSettings, namesFile: string): NameServer {

@@ -33,7 +33,7 @@ export class ManagedConsul {
     const consul = { address, port: portBehind(dnsPort) };
     this.names = new NamesProcess({ ...options, at: { address, port: dnsPort }, consul });
     // `start` tries again and reports a name server that fails. Consul must run without it, too.
-    const beforeRestart = () => this.names.beforeConsulRestarts().catch(() => undefined);
+    const beforeRestart = () => this.names.renew().catch(() => undefined);
     this.consul = new ConsulProcess({ ...options, dnsPort: consul.port, beforeRestart });
     options.tls.follow?.(() => this.consul.reloadTls());
   }
@@ -50,10 +50,6 @@ export class ManagedConsul {
   async start(): Promise<void> {
     if (this.consul.pid === undefined) await this.consul.start();
     await this.names.start();
-  }
-
-  answerLinks(): Promise<void> {
-    return this.names.answerLinks();
   }
 
   /** Leaves both running for the next agent. */

@@ -87,10 +87,9 @@ export function namesOf(
   container: string,
 ): ContainerNames | undefined {
   const aliases = (spec.container?.aliases ?? []).map((name) => name.toLowerCase());
-  const links = linksOf(spec, place)
-    // A program of an earlier version may expect the public answer for such a name.
-    .filter(([name]) => aliases.length > 0 || !name.includes("."))
-    .map(([name, address]) => [name.toLowerCase(), address] as const);
+  const links = linksOf(spec, place).map(
+    ([name, address]) => [name.toLowerCase(), address] as const,
+  );
   if (spec.network === "host" || aliases.length + links.length === 0) return undefined;
   return { container, network: dockerNetworkOf(spec, place), aliases, links };
 }
