@@ -69,14 +69,6 @@ const table = {
     image: "ghcr.io/zalando/spilo-18:4.1-p2",
     platforms: both,
     reviewed: "2026-12-31",
-    former: [
-      {
-        image: "ghcr.io/zalando/spilo-16:3.3-p3",
-        platforms: both,
-        upgrade:
-          "The data stays on PostgreSQL 16, which the new image also has. For PostgreSQL 18, dump the database into a new one.",
-      },
-    ],
   },
   rabbitmq: {
     usedBy: "RabbitMQ",
@@ -84,12 +76,6 @@ const table = {
     platforms: both,
     reviewed: "2027-01-02",
     former: [
-      {
-        image: "rabbitmq:4.3.5-management",
-        platforms: both,
-        upgrade:
-          "The data needs no conversion. The new version has security fixes for STOMP and streams, and limits a transaction to 10,000 messages (channel_tx_message_max).",
-      },
       {
         image: "rabbitmq:4.2.9-management",
         platforms: both,
@@ -121,14 +107,6 @@ const table = {
     image: "zookeeper:3.9.6-jre-17",
     platforms: both,
     reviewed: "2027-01-02",
-    former: [
-      {
-        image: "zookeeper:3.9.5-jre-17",
-        platforms: both,
-        upgrade:
-          "The data needs no conversion. ZooKeeper 3.9.5 has two ways around its ACLs (CVE-2026-79993 and CVE-2026-59739).",
-      },
-    ],
   },
   // Programs in HCL get the next two defaults too, so the provider's schemas repeat them.
   haproxy: {

@@ -38,13 +38,8 @@ export interface RecoveryProps {
   readonly pointInTime?: boolean | PointInTime;
 }
 
-// The volume gets this check before the members are updated. Those of release 0.2.0 lack the program,
-// and for them it is enough that they are ready.
-const ownCheck = ["sh", "-c", '[ ! -e /program ] || exec "$@"', "sh", ...python("current.py")];
-const beforeAnother = [
-  ...["sh", "-c", '{ [ ! -e /program ] || "$1" "$2" "$3"; } && shift 3 && exec "$@"', "sh"],
-  ...python("current.py"),
-];
+const ownCheck = python("current.py");
+const beforeAnother = ["sh", "-c", '"$1" "$2" "$3" && shift 3 && exec "$@"', "sh", ...ownCheck];
 
 /** Covey sets these for the archive and for a replay. */
 const ofArchive = /^(archive_|restore_command$|recovery_target)/i;

@@ -204,8 +204,6 @@ public class Recovery extends StandaloneRecoveryModeFactory {
     private boolean isGone(String node) throws Exception {
       Object data = zookeeper.getData().forPath(node);
       String address = new String((byte[]) data, "UTF-8");
-      // A master of Covey 0.2.0 leaves its node empty.
-      if (address.isEmpty()) return false;
       // A host has one master, so this is the node of its predecessor.
       if (address.equals(latch.getId())) return true;
       if (DeadHosts.addressesOf(System.getenv("SPARK_MASTERS")).contains(address)) return false;
