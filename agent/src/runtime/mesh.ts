@@ -6,7 +6,7 @@ import type { Endpoint } from "../model/mesh/endpoint";
 import { formatEndpoint } from "../model/mesh/endpoint";
 import type { MasterRecord, Member, MemberStatus } from "../model/mesh/member";
 import type { ElectionMessage, MeshPacket, MeshPath } from "../model/mesh/mesh-message";
-import { firstVersion, packetFor } from "../model/mesh/packet-format";
+import { packetFor } from "../model/mesh/packet-format";
 import { type Clock, type Timer, sleep } from "../ports/clock";
 import type { Log } from "../ports/log";
 import type { MeshTransport } from "../ports/mesh-transport";
@@ -85,9 +85,9 @@ export class Mesh {
 
   /** Election messages share the mesh's socket, but travel alone and at once. */
   sendElection(to: string, at: Endpoint, message: ElectionMessage): void {
-    const version = this.membership.member(to)?.record.version ?? firstVersion;
+    const version = this.membership.member(to)?.record.version;
     const packet = { from: this.self, election: message };
-    this.world.transport.send(at, packetFor(version, packet));
+    this.world.transport.send(at, version === undefined ? packet : packetFor(version, packet));
   }
 
   private receive(packet: MeshPacket, from: Endpoint, over: MeshPath): void {

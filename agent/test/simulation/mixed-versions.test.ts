@@ -1,7 +1,6 @@
-import { decode } from "@msgpack/msgpack";
 import type * as Codec from "../../src/adapters/udp/packet-codec";
 import { decodePacket, encodePacket } from "../../src/adapters/udp/packet-codec";
-import { version } from "../../src/contract/version";
+import { leastVersion, version } from "../../src/contract/version";
 import type * as Format from "../../src/model/mesh/packet-format";
 import { type Field, text } from "../../src/model/mesh/wire";
 import type * as Nodes from "./mesh-node";
@@ -17,58 +16,8 @@ const today: Release = {
   decode: decodePacket,
 };
 
-/** The fewest and the most items that 0.1.0 takes in a message, by kind. */
-const membershipLengths = [
-  [3, 3],
-  [3, 3],
-  [2, 2],
-  [2, 2],
-  [3, 3],
-  [2, 3],
-] as const;
-const electionLengths = [
-  [2, 3],
-  [3, 3],
-  [2, 4],
-  [3, 3],
-  [3, 4],
-  [3, 4],
-  [3, 3],
-] as const;
-
-type Lengths = readonly (readonly [number, number])[];
-
-/** Whether 0.1.0 reads the packet: it refuses every list that is longer than it knows. */
-function isReadByFirst(bytes: Uint8Array): boolean {
-  const packet = decode(bytes) as [
-    string,
-    unknown[] | null,
-    unknown[] | null,
-    unknown[][],
-    unknown,
-  ];
-  const [, message, election, gossip] = packet;
-  const fits = (list: unknown[] | null, lengths: Lengths): boolean => {
-    if (!list) return true;
-    const [least, most] = lengths[list[0] as number] ?? [1, 0];
-    return list.length >= least && list.length <= most;
-  };
-  const isState = message?.[0] === 5;
-  const joined = message?.[0] === 4 ? [message[1] as unknown[]] : [];
-  const told = isState ? (message[1] as unknown[][][]).flat() : joined;
-  return (
-    (packet as unknown[]).length === 5 &&
-    fits(message, membershipLengths) &&
-    fits(election, electionLengths) &&
-    [...gossip, ...told].every((update) => update.length >= 10 && update.length <= 12)
-  );
-}
-
-const first: Release = {
-  ...today,
-  version: "0.1.0",
-  decode: (bytes) => (isReadByFirst(bytes) ? decodePacket(bytes) : undefined),
-};
+/** No field has been added since, so this code stands for it. */
+const first: Release = { ...today, version: leastVersion };
 
 /** This code with one more field, added as docs/internals/mesh.md says. */
 function nextRelease(): Release {

@@ -1,5 +1,6 @@
 import type { MeshPacket } from "../../model/mesh/mesh-message";
-import { firstVersion, packetFor } from "../../model/mesh/packet-format";
+import { leastVersion } from "../../contract/version";
+import { packetFor } from "../../model/mesh/packet-format";
 import { decodePacket, encodePacket } from "./packet-codec";
 import { Seal } from "./seal";
 
@@ -155,8 +156,8 @@ describe("packets of version 0.1.0", () => {
     expect(decodePacket(Buffer.from(hex, "hex"))).toEqual({ from: "a", ...packet });
   });
 
-  it.each(golden)("%s: goes to a member of 0.1.0 byte for byte", (_, packet, hex) => {
-    const bytes = encodePacket(packetFor(firstVersion, { from: "a", ...packet }));
+  it.each(golden)("%s: goes to a member of the oldest version byte for byte", (_, packet, hex) => {
+    const bytes = encodePacket(packetFor(leastVersion, { from: "a", ...packet }));
     expect(Buffer.from(bytes).toString("hex")).toBe(hex);
   });
 

@@ -6,9 +6,8 @@ import type {
   MeshPacket,
   MeshPath,
 } from "../../model/mesh/mesh-message";
-import { firstVersion, packetFor, recordFor, sameRecord } from "../../model/mesh/packet-format";
+import { packetFor } from "../../model/mesh/packet-format";
 import { updateBytes } from "../../model/mesh/packet-format";
-import { isOlder } from "../../model/node/version-order";
 import type { MembershipEffect, Peer } from "./effects";
 import type { MasterView } from "./master-view";
 import type { MemberTable } from "./member-table";
@@ -93,32 +92,18 @@ export class Outbox {
     const master = this.known.master.record;
     if (master) this.rumours.masterSent(limit);
     // Always the same keys: cheaper than leaving out those without a value.
-    const packet = {
+    return this.readable({
       from: this.self.name,
       membership,
       gossip: gossip.length > 0 ? gossip : undefined,
       master,
-    };
-    const isMember = to !== undefined && this.known.table.get(to) !== undefined;
-    return isMember ? this.readable(packet) : this.readableByAll(packet);
+    });
   }
 
   /** Without the fields that the oldest member does not read. */
   private readable(packet: MeshPacket): MeshPacket {
     const version = this.known.table.oldestReader;
     return version === undefined ? packet : packetFor(version, packet);
-  }
-
-  /**
-   * For an agent whose version is unknown. A rumour that would lose fields is not sent: the
-   * receiver would keep it as it came. It gets the state when it joins.
-   */
-  private readableByAll(packet: MeshPacket): MeshPacket {
-    if (!isOlder(firstVersion, this.self.version)) return packet;
-    const gossip = packet.gossip?.filter(({ record }) =>
-      sameRecord(record, recordFor(firstVersion, record)),
-    );
-    return packetFor(firstVersion, { ...packet, gossip });
   }
 
   /** The accusation against the receiver, if `tellSuspects` requires it. */

@@ -1,6 +1,6 @@
 import type { Member, MemberRecord } from "../../model/mesh/member";
 import type { MemberUpdate } from "../../model/mesh/mesh-message";
-import { firstVersion, recordFor, sameRecord } from "../../model/mesh/packet-format";
+import { recordFor, sameRecord } from "../../model/mesh/packet-format";
 import { sameEndpoint } from "./merge";
 
 /**
@@ -17,13 +17,13 @@ export class Self {
   /** The fields that every member reads. */
   private gossiped: MemberRecord;
   /** The oldest version in the mesh; undefined: no member is older than this agent. */
-  private reader: string | undefined = firstVersion;
+  private reader: string | undefined;
 
   constructor(
     private own: MemberRecord,
     private incarnation: number,
   ) {
-    this.gossiped = recordFor(firstVersion, own);
+    this.gossiped = own;
   }
 
   get record(): MemberRecord {
@@ -80,17 +80,6 @@ export class Self {
   update(): MemberUpdate {
     const { gossiped: record, incarnation } = this;
     return { status: this.hasLeft ? "left" : "alive", record, incarnation, from: record.name };
-  }
-
-  /**
-   * For an agent whose version is unknown: the fields that every version reads. If fields are
-   * missing, the incarnation is one lower, so that the whole record replaces this one later.
-   */
-  introduction(): MemberUpdate {
-    const update = this.update();
-    const record = recordFor(firstVersion, update.record);
-    if (sameRecord(record, update.record)) return update;
-    return { ...update, record, incarnation: update.incarnation - 1 };
   }
 
   /**

@@ -61,8 +61,7 @@ export class StateExchange {
   }
 
   ask(peer: Peer, over: MeshPath): void {
-    const isMember = peer.name !== undefined && this.table.get(peer.name) !== undefined;
-    const update = isMember ? this.self.update() : this.self.introduction();
+    const update = this.self.update();
     this.outbox.send(peer, { kind: "join", update, digest: this.digest() }, over);
   }
 

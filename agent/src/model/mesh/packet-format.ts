@@ -11,12 +11,6 @@ import { address, checked, choice, count, flag, host, integer, nodeName, port, t
 import { dataBytes, type Field, type Form, type Kind } from "./wire";
 import { listOf, maxListLength, oneOfKinds, orNull, record } from "./wire";
 
-/**
- * An agent whose version is not known yet may be this old. It drops packets with fields added
- * later.
- */
-export const firstVersion = "0.1.0";
-
 /** An update as one list. `by`: the accuser; undefined: the member itself. */
 type FlatUpdate = Omit<MemberUpdate, "record" | "from"> &
   Omit<MemberRecord, "mesh"> &
