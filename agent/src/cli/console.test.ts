@@ -109,7 +109,7 @@ test("the tunnel passes nothing to an agent of another authority", async () => {
   await Promise.all([tunnel.close(), other.close()]);
 });
 
-test("a port that is taken or is none, a wrong token and an old agent are explained", async () => {
+test("a port that is taken or is none, and a wrong token, are explained", async () => {
   const taken = await holdPort();
   expect((await covey.run("console", "--tunnel", String(taken.port))).error).toContain(
     "cannot listen on port",
@@ -118,9 +118,6 @@ test("a port that is taken or is none, a wrong token and an old agent are explai
   expect((await covey.run("console", "--tunnel", "http")).error).toContain("It must be a port");
   covey.env["COVEY_TOKEN"] = "wrong";
   expect(await covey.run("console")).toMatchObject({ code: 1, out: "" });
-  await covey.close();
-  await covey.start({ hasConsole: false });
-  expect((await covey.run("console")).error).toContain("too old to have a console");
 });
 
 async function holdPort(): Promise<{ port: number; release(): Promise<unknown> }> {

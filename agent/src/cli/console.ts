@@ -1,8 +1,8 @@
 import { InvalidArgumentError, type Command } from "commander";
 import { ConsoleTunnel, fingerprintOf, type TrustedAgent } from "../client/console-tunnel";
 import type { Reach } from "../client/exec-connection";
-import { consolePaths, type TicketView } from "../contract/console";
-import { ApiError, errorMessage, explainFault, UnreachableError } from "../contract/index";
+import { consolePaths } from "../contract/console";
+import { errorMessage, explainFault, UnreachableError } from "../contract/index";
 import type { ApiClient, FailedAttempt } from "../contract/index";
 import { addConnectionOptions, clientOf, reachOf } from "./connection";
 import type { ConnectionOptions } from "./connection";
@@ -36,7 +36,9 @@ export function registerConsole(command: Command, world: World): void {
 async function openConsole(options: ConsoleOptions, { terminal, screen }: World): Promise<void> {
   const reach = reachOf(options, terminal);
   const agent = { ...reach, endpoint: await chooseEndpoint(reach) };
-  const { ticket, validForMs } = await ticketAt(reach, agent.endpoint);
+  const { ticket, validForMs } = await askAt(reach, agent.endpoint, (client) =>
+    client.consoleTicket(),
+  );
   const show = (origin: string, remark: string): void => {
     // After `#`, the ticket is in no request and in no log.
     const link = `${origin}${consolePaths.page}#ticket=${ticket}`;
@@ -82,18 +84,6 @@ async function chooseEndpoint(reach: Reach): Promise<string> {
     }
   if (ofMaster === undefined) throw new UnreachableError(failed);
   return ofMaster;
-}
-
-async function ticketAt(reach: Reach, endpoint: string): Promise<TicketView> {
-  try {
-    return await askAt(reach, endpoint, (client) => client.consoleTicket());
-  } catch (cause) {
-    if (!(cause instanceof ApiError) || cause.problem.code !== "not-found") throw cause;
-    throw new UsageError(
-      `the agent at ${endpoint} is too old to have a console: upgrade it, or name another with --api URL`,
-      { cause },
-    );
-  }
 }
 
 async function askAt<T>(

@@ -2,7 +2,7 @@
 import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EndedInstance } from "../contract/history";
-import { type ApiClient, ApiError, type CallOptions, type LogsQuery } from "../contract/index";
+import { type ApiClient, type CallOptions, type LogsQuery } from "../contract/index";
 import { errorMessage } from "../model/error-message";
 import { instanceNameOf } from "../model/task/output-copies";
 import type { Week } from "./week-logs";
@@ -26,7 +26,7 @@ export interface Instance {
 }
 
 interface Line {
-  /** '' if the node's agent is too old to tell. */
+  /** '' if the line has none. */
   readonly time: string;
   readonly shown: string;
 }
@@ -158,7 +158,7 @@ export class ServiceLogs {
     const mark = markOf(instance);
     const before = this.shownUntil.get(id) ?? "";
     try {
-      const log = await this.open(id, query);
+      const log = await this.client.logs(id, { ...query, timestamps: true }, soon());
       let time = before;
       this.shownUntil.set(id, time);
       for await (const texts of splitLines(log)) {
@@ -175,14 +175,6 @@ export class ServiceLogs {
       if (!this.failures.has(id)) this.tell(`no output of ${id}: ${errorMessage(error)}`);
       this.failures.set(id, error);
     }
-  }
-
-  /** An agent of 0.2.0 refuses the request for times. */
-  private open(id: string, query: LogsQuery): Promise<AsyncIterable<Uint8Array>> {
-    return this.client.logs(id, { ...query, timestamps: true }, soon()).catch((error: unknown) => {
-      if (!(error instanceof ApiError) || error.problem.field !== "timestamps") throw error;
-      return this.client.logs(id, query, soon());
-    });
   }
 }
 

@@ -16,9 +16,9 @@ test("shows the requests of the named service, and names a silent node", async (
   ]);
 });
 
-test("says why the figures are missing, unless the agent is too old to have any", async () => {
-  const unknown = new ApiError({ status: 404 } as never, "n1");
-  expect(await added(undefined, Promise.reject(unknown))).toBe("");
+test("says why the figures are missing, unless the caller has no right to them", async () => {
+  const forbidden = new ApiError({ status: 403 } as never, "n1");
+  expect(await added(undefined, Promise.reject(forbidden))).toBe("");
   expect(await added(undefined, Promise.reject(new Error("no answer")))).toContain("no answer");
   const onlySilent = Promise.resolve({ services: [], silent: ["n2"] });
   expect(await added(undefined, onlySilent)).toContain("n2, which did not answer");

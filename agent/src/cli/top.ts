@@ -39,9 +39,9 @@ function showRequests({ services, silent }: RequestsView, only: string | undefin
   return `\nRequests in the last minute${missing}:\n${table(head, rows)}`;
 }
 
-/** An older agent has no such figures, and a principal may have no right to them. */
+/** A principal may have no right to these figures. */
 function explainMissing(error: unknown): string {
-  const isUsual = error instanceof ApiError && [403, 404].includes(error.problem.status);
+  const isUsual = error instanceof ApiError && error.problem.status === 403;
   return isUsual ? "" : `\nThe request figures are missing: ${errorMessage(error)}\n`;
 }
 

@@ -89,7 +89,7 @@ export interface LogGap {
    * The whole node was not searched if it is `dead`, `silent` or too `old`. Lines were removed for
    * the `budget` or a full `disk`, `rotated` away by Docker, `damaged`, or are still `unread`.
    */
-  readonly cause: "dead" | "silent" | "old" | "budget" | "disk" | "rotated" | "damaged" | "unread";
+  readonly cause: "dead" | "silent" | "budget" | "disk" | "rotated" | "damaged" | "unread";
   /** A sentence for people. Several pages may have the same. */
   readonly message: string;
 }

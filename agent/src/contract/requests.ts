@@ -49,12 +49,6 @@ export const offersSchema = z.strictObject({
   ...pageQuery,
 });
 
-export const execReportSchema = z.strictObject({
-  task: z.string().max(200),
-  role: z.string().max(255),
-  by: z.string().max(128).optional(),
-});
-
 /** Less than for plain logs, because a service's stream has this many lines of each instance. */
 const tail = z.coerce.number().int().min(0).max(10_000).default(100);
 

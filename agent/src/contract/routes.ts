@@ -92,8 +92,6 @@ export const api = {
   audit: get("/v1/audit", { query: "auditQuerySchema" }).answers<AuditView>(),
   /** Agents report what was done on their nodes. Answers when the entries are stored. */
   reportAudit: post("/v1/audit", { body: "auditReportsSchema" }).answers(),
-  /** Agents of version 0.2.0 report a command in a task with it. */
-  reportExec: post("/v1/activity/exec", { body: "execReportSchema" }).answers(),
   /** The state of the cluster, and then its changes. */
   events: get("/v1/events", { ...events, query: "serviceFilterSchema" }).answers(),
 

@@ -41,7 +41,7 @@ describe.each([leastVersion])("the table of versions, compared with release %s",
 
 it("today's agents know every part that the last release knew", () => {
   const knownThen = read(`${leastVersion}-parts.json`) as readonly string[];
-  // A migration has removed it.
+  // Readers ignore it.
   const dropped = ["services.keepsHost"];
   expect(knownThen.filter((part) => ![...parts, ...dropped].includes(part))).toEqual([]);
 });

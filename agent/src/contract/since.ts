@@ -2,7 +2,7 @@ import type { Field, Fields } from "../model/definition/field";
 import { isOlder } from "../model/node/version-order";
 import { jobFields } from "../model/job";
 import { notifyFields } from "../model/notify";
-import { serviceFields } from "../model/service";
+import { serviceFields, serviceInputFields } from "../model/service";
 import { recordFields } from "../model/volume/record";
 
 /**
@@ -14,24 +14,13 @@ import { recordFields } from "../model/volume/record";
  * A part is named by its kind and the field's path, with `[]` for lists and `=` before a word:
  * `services.health.headers`, `services.constraints[].operator=AT_LEAST`. `>8` is a list or map
  * with more than eight entries. Parts of tasks are listed
- * under `services`, whoever launches the task. Version 0.1.0 knew all other parts.
+ * under `services`, whoever launches the task. `leastVersion` knows all other parts.
  */
 export const since: Readonly<Record<string, string | Dispensable>> = {
+  ...definedSince("services", serviceInputFields),
   ...definedSince("services", serviceFields),
-  "services.ports[].outside": "0.3.0",
-  "services.ports[].front": "0.3.0",
-  "services.container.network=none": "0.3.0",
-  "services.volumes>8": "0.4.0",
-  "services.links>32": "0.4.0",
-  "services.network=cluster": "0.5.0",
-  "principals.sealedToken": "0.3.0",
-  "maintenance.shutdowns": "0.4.0",
   ...definedSince("alerts", notifyFields),
   ...definedSince("jobs", jobFields),
-  "jobs.container.network=none": "0.3.0",
-  "jobs.volumes>8": "0.4.0",
-  "jobs.links>32": "0.4.0",
-  "jobs.network=cluster": "0.5.0",
   ...definedSince("volumes", recordFields),
 };
 
@@ -106,7 +95,7 @@ function branchAt(parent: Branch, step: string): Branch {
   return branch;
 }
 
-/** The part of the value that needs the newest agents. undefined: 0.1.0 knew all of its parts. */
+/** The part of the value that needs the newest agents. undefined: `leastVersion` knows all its parts. */
 export function newestPart(
   kind: string,
   value: unknown,

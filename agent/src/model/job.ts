@@ -73,7 +73,6 @@ const {
 export const jobFields = {
   name: text({
     pattern: servicePattern,
-    since: "0.2.0",
     says: "The job's name: 1 to 63 of a-z, 0-9 and '-'.",
   }),
   scope: serviceFields.scope,
@@ -132,8 +131,6 @@ export const jobFields = {
     optional: true,
     min: 1000,
     max: longest,
-    since: "0.3.0",
-    withoutIt: "an older master lets the run wait",
     says: "A run that waits this long for a node or a volume, while none of its containers runs, has failed. Default: 24 hours, or until the schedule's next time if that would be skipped or would replace the run, but 30 seconds at least.",
   }),
   overlap: choice({
@@ -160,7 +157,6 @@ export const jobFields = {
   yields: flag({
     optional: true,
     unless: false,
-    since: "0.3.0",
     says: "For a job that may repeat: attempts use spare capacity and can be preempted. They then start again, which costs no retry.",
   }),
   everywhere: flag({

@@ -13,7 +13,6 @@ const url = {
 /** Whom the cluster tells about its standing problems. */
 export const notifyFields = {
   receivers: list({
-    since: "0.3.0",
     max: 8,
     says: "Each gets a POST request when a standing problem begins, and when it ends.",
     of: object({

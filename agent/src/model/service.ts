@@ -178,13 +178,6 @@ export const serviceFields = {
     internal: true,
     optional: true,
   }),
-  /** Version 0.1.0 stored the service, so its instances get the variable `HOST` behind a bridge too. */
-  keepsHost: flag({
-    inPlace: true,
-    internal: true,
-    optional: true,
-    unless: false,
-  }),
   /** A deploy has removed the service. It runs until nothing leads to it. */
   retired: flag({ inPlace: true, internal: true, optional: true, unless: false }),
   /** Marathon's API made the service. A definition from elsewhere takes it over. */

@@ -135,11 +135,6 @@ export interface Framework<Commands extends object = object> {
   readonly pool?: PoolMember;
   /** Called when a task of any framework is launched or has a new status. */
   task?(task: TaskSpec): void;
-  /**
-   * Present if an older version let external frameworks have this id. Whether one of them launched
-   * the task: then the framework never hears of it, and it runs on until an operator removes it.
-   */
-  disowns?(task: TaskSpec): boolean;
   /** Called at `deadlineMs` or later. */
   tick?(at: Instant): SchedulerCall[];
   /** When it wants its next tick, monotonic; undefined: not before something happens. */

@@ -54,10 +54,8 @@ export class CommandLine {
 
   /** Starts a new agent without any answers set. */
   async start({
-    hasConsole = true,
     ...more
   }: {
-    hasConsole?: boolean;
     selfTest?: SelfTestControl;
     logSearch?: LogSearch;
   } = {}): Promise<void> {
@@ -82,7 +80,7 @@ export class CommandLine {
       log: silentLog,
       output,
       ...more,
-      ...(hasConsole && { console: (parts) => Promise.resolve(createConsole(parts, ofConsole)) }),
+      console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
     });
     await api.listen(address, 0);
     Object.assign(this, { fake, output });

@@ -55,7 +55,6 @@ class Machine {
   readonly shelves: Readonly<Record<"output" | "usage" | "requests", MemoryShelf>>;
   /** undefined: it is dead. */
   agent: NodeHistory | undefined;
-  version = "0.3.0";
   /** The mesh counts it as alive, but calls to it fail. */
   isMute = false;
   /** The calls that others have made to it. */
@@ -93,11 +92,7 @@ class Machine {
         other.calls.push(call);
         return other.agent.answer(this.name, call, request);
       },
-      members: () =>
-        all.map(({ name, agent, version }) => {
-          const one = member(name, agent ? "alive" : "dead");
-          return { ...one, record: { ...one.record, version } };
-        }),
+      members: () => all.map(({ name, agent }) => member(name, agent ? "alive" : "dead")),
       tasks: () => [...this.tasks.values()],
     });
     this.agent.start();

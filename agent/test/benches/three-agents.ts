@@ -26,8 +26,8 @@ interface Agent {
   readonly url: string;
   readonly api: Api;
   readonly disk: MemoryDisk;
-  /** Starts the API anew, as after a restart of the agent. An agent of 0.1.0 has no console. */
-  restart(options?: { readonly hasConsole: boolean }): Promise<void>;
+  /** Starts the API anew, as after a restart of the agent. */
+  restart(): Promise<void>;
   readonly control: FakeControl;
   readonly output: ScriptedOutput;
   readonly exec: ScriptedExec;
@@ -70,7 +70,7 @@ export class ThreeAgents {
       const world = { control: () => control.control(), token, principals, tls, log: silentLog };
       const disk = new MemoryDisk(made.clock);
       const ofConsole = { clock: made.clock, disk, files: () => made.files };
-      const open = async (port: number, hasConsole = true): Promise<Api> => {
+      const open = async (port: number): Promise<Api> => {
         const api = createApi({
           clock: systemClock,
           ...world,
@@ -86,18 +86,16 @@ export class ThreeAgents {
           },
           archive,
           outbox: { clock: systemClock, disk },
-          ...(hasConsole && {
-            console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
-          }),
+          console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
         });
         await api.listen(address, port);
         return api;
       };
       const api = await open(0);
       const port = api.port();
-      const restart = async ({ hasConsole } = { hasConsole: true }): Promise<void> => {
+      const restart = async (): Promise<void> => {
         await agent.api.close();
-        agent.api = await open(port, hasConsole);
+        agent.api = await open(port);
       };
       const url = `https://${address}:${port}`;
       const agent = { url, api, disk, restart, control, output, exec, tasks, archive };

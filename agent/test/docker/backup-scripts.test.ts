@@ -156,6 +156,7 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       // The volume's uid in RELEASE-in-use.json.
       { release: "0.3.0", env: { COVEY_DATA: "15ab2689aa350c29", COVEY_OWN_DATA: "1" } },
       { release: "0.4.0", env: { COVEY_DATA: "07da889ea5270dc0", COVEY_OWN_DATA: "1" } },
+      { release: "0.5.0", env: { COVEY_DATA: "711e29fa62408da1", COVEY_OWN_DATA: "1" } },
     ])("restore from the repository that a cluster of $release wrote", async ({ release, env }) => {
       bench.unpack(
         join(__dirname, `../stored/${release}-restic.tar.gz`),

@@ -4,9 +4,15 @@ import { Finder } from "../../src/frameworks/volumes/finder";
 import { Pass } from "../../src/frameworks/volumes/pass";
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import { Registry } from "../../src/frameworks/volumes/registry";
+import { requestRestore, restoredInPlace } from "../../src/frameworks/volumes/restore";
+import type * as Restores from "../../src/frameworks/volumes/restore";
 import { mounting, VolumeCluster } from "./volume-cluster";
 
 jest.setTimeout(120_000);
+jest.mock("../../src/frameworks/volumes/restore", () => {
+  const actual = jest.requireActual<typeof Restores>("../../src/frameworks/volumes/restore");
+  return { ...actual, requestRestore: jest.fn() };
+});
 
 const backup = { repository: "/backups", password: "p", memMiB: 64 };
 
@@ -14,6 +20,10 @@ let cluster: VolumeCluster;
 let world: VolumeCluster["world"];
 let rules: VolumeCluster["rules"];
 
+beforeEach(() => {
+  const actual = jest.requireActual<typeof Restores>("../../src/frameworks/volumes/restore");
+  jest.mocked(requestRestore).mockImplementation(actual.requestRestore);
+});
 afterEach(() => jest.restoreAllMocks());
 
 /** Resolves to the machine of member 0. */
@@ -37,7 +47,12 @@ async function restore(): Promise<void> {
 describe("the simulation notices", () => {
   it("a service that stops before its replacement is proven", async () => {
     await deploy();
-    jest.spyOn(Registry.prototype, "olderAgents").mockReturnValue("an agent is older");
+    // Each restore gives up the present data at once.
+    jest
+      .mocked(requestRestore)
+      .mockImplementation((registry, _account, volume, source) =>
+        restoredInPlace(registry, volume, source),
+      );
     await restore();
     await expect(cluster.pass(20_000)).rejects.toThrow(/data rule 1: .* is stopped before/);
   });

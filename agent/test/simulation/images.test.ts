@@ -96,21 +96,6 @@ describe("an upload", () => {
     expect(await cluster.put("app", ["base", "one"], 0)).toBe(app);
     expect(cluster.pieces).toEqual(["two@0", "two@300", "two@600"]);
   });
-
-  it("is refused while an agent is older, and nothing is stored or ordered", async () => {
-    cluster = await new ImageCluster("older", 4, {
-      adjust: (options) =>
-        options.record.name === "n4"
-          ? { ...options, record: { ...options.record, version: "0.2.0" } }
-          : options,
-    }).start();
-    const upgrade = "upgrade first the agents of n4 (0.2.0)";
-    await expect(cluster.put("app", ["base"])).rejects.toThrow(upgrade);
-    const piece = cluster.images.putPiece(samplePiece("base", 0));
-    await expect(cluster.settled(piece)).rejects.toThrow(upgrade);
-    expect([...cluster.world.store.records.keys()].join()).not.toContain("images/");
-    expect(cluster.orders).toEqual([]);
-  });
 });
 
 describe("a keeper", () => {

@@ -1,5 +1,4 @@
 /** Fixed host ports outside the nodes' range, and images that fit only some nodes. */
-import { version } from "../../src/contract/version";
 import { referenceOf } from "../../src/model/image/reference";
 import type { ServicePort, ServiceSpec } from "../../src/model/service";
 import type { NodeOptions } from "../../src/runtime/options";
@@ -180,20 +179,6 @@ describe("a host port outside the range", () => {
     expect(reasonsOf("b")).toEqual(
       world.names.map((node) => `${node} port: port 80 is held here by service 'a'`),
     );
-  });
-
-  it("waits until the last older agent is upgraded", async () => {
-    let third = "0.2.0";
-    await start(({ record }) => ({
-      record: { ...record, version: record.name === "n3" ? third : version },
-    }));
-    await deploy(on80("web"), "unplaceable");
-    expect(nodesOf("web")).toEqual([]);
-    expect(cluster.view("web").problem).toContain("upgrade first the agents of n3 (0.2.0)");
-    third = version;
-    cluster.world.killAgent("n3");
-    cluster.world.startAgent("n3");
-    await cluster.world.waitFor("web", () => phaseOf("web") === "running");
   });
 
   it("is refused if it is Covey's own, but 53 is shared with tasks behind a bridge", async () => {

@@ -1,19 +1,8 @@
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
-import type * as Options from "./cluster-options";
 import { mounting, VolumeCluster } from "./volume-cluster";
 
 jest.setTimeout(120_000);
-// The agent of n4 says that it is a released one.
-jest.mock("./cluster-options", () => {
-  const actual = jest.requireActual<typeof Options>("./cluster-options");
-  const nodeOptions: typeof actual.nodeOptions = (...given) => {
-    const options = actual.nodeOptions(...given);
-    const { record } = options;
-    return record.name === "n4" ? { ...options, record: { ...record, version: "0.2.0" } } : options;
-  };
-  return { ...actual, nodeOptions };
-});
 
 let cluster: VolumeCluster;
 let home: string;
@@ -68,12 +57,6 @@ it("a move that has switched without a comparison keeps its source", async () =>
   await cluster.until("its end", () => cluster.member("data").move === undefined);
   await cluster.pass(10_000);
   expect([cluster.member("data").oldCopies, copiesOn(home)]).toMatchObject([[{ node: home }], 1]);
-});
-
-it("a move to an agent that cannot compare is refused", async () => {
-  await expect(cluster.act("data", { action: "move", to: "n4" })).rejects.toThrow(
-    "the agent of node n4 is older than 0.3.0",
-  );
 });
 
 it("a volume without a free inode shows as full", async () => {

@@ -37,8 +37,6 @@ interface Made {
 let root: string;
 let driver: LocalDriver;
 let made: Made[];
-/** The source's agent is 0.2.0, which knows no questions. */
-let isSourceOld: boolean;
 
 let server: GrpcServer;
 let dial: (source: DataSource) => Duplex;
@@ -51,9 +49,8 @@ beforeAll(async () => {
     { Order: refuse, Ask: refuse },
     {
       async Read(request, peer) {
-        const heard = isSourceOld ? { ...request, question: undefined } : request;
         for (const { copy } of made)
-          if (copy.id === request.copy) await driver.send(copy, heard, peer);
+          if (copy.id === request.copy) await driver.send(copy, request, peer);
       },
     },
   );
@@ -66,7 +63,7 @@ afterAll(() => server.close());
 
 beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), "covey-copies-"));
-  [made, isSourceOld] = [[], false];
+  made = [];
   driver = new LocalDriver({
     cluster: "copies",
     services: {} as never,
@@ -229,11 +226,6 @@ describeWith("rsync", rsyncProbe, "a copy", () => {
     const [from, to] = [await make(), await make()];
     fs.rmdirSync(from.data);
     await expect(pull(from, to, pass)).rejects.toThrow(/its data .* is missing/);
-  });
-
-  it("a move from an agent that cannot list its files fails in the first pass", async () => {
-    isSourceOld = true;
-    await expect(pull(await make(), await make(), "first")).rejects.toThrow("older than 0.3.0");
   });
 
   it("programs run on a node whose setpriv lacks --pdeathsig", async () => {

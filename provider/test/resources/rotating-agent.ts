@@ -29,8 +29,8 @@ export class RotatingAgent {
     return join(this.folder, this.name, "new-secrets.json");
   }
 
-  /** Starts or restarts the agent with this key's configuration. `isOld`: as in version 0.2.0. */
-  async start(key: JoinKey, isOld = false): Promise<void> {
+  /** Starts or restarts the agent with this key's configuration. */
+  async start(key: JoinKey): Promise<void> {
     await this.stop();
     const { name, address, control } = this;
     const { authority, token, seed } = key;
@@ -59,7 +59,7 @@ export class RotatingAgent {
       log,
       principals,
       frameworks: [],
-      ...(!isOld && { secrets }),
+      secrets,
     });
     await this.#api.listen(address, 7440);
   }

@@ -164,13 +164,10 @@ test("a node that dies half-way does not stop the others, and returns by its upd
   expect(stages()).toEqual(["settled", "settled"]);
 });
 
-test("a dead node and an older agent are refused before anything changes", async () => {
+test("a dead node is refused before anything changes", async () => {
   dead = ["n2"];
-  expect((await terraform.apply(raised, founded)).error).toContain("not alive: n2");
-  dead = [];
-  await worker.start(keyOf(founded), true);
   const refused = await terraform.apply(raised, founded);
-  expect(refused.error).toMatch(/Node 'n2'.*older than version 0.3.0/);
+  expect(refused.error).toContain("not alive: n2");
   expect([refused.state, meshVersion, ...stages()]).toEqual([
     founded.state,
     0,

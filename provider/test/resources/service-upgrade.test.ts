@@ -72,14 +72,3 @@ describe("a changed default image", () => {
     expect((await plan(defaults)).said).toMatch(warning);
   });
 });
-
-it("names each parameter that PostgreSQL of 0.2.0 ignored, in the first plan alone", async () => {
-  const parameters = { max_connections: "50", work_mem: "8MB" };
-  const env = { DATA_UID: "1", PARAMETERS: JSON.stringify(parameters) };
-  const released = await terraform.apply({ ...service, env: { ...env, STRICT: "false" } });
-  expect((await plan({ env }, released)).said).toMatch(
-    /^warning: PostgreSQL 'web' gets max_connections = 50: .*$/,
-  );
-  const upgraded = await terraform.apply({ ...service, env }, released);
-  expect((await plan({ env, memory_mib: 99 }, upgraded)).said).toBe("");
-});

@@ -3,8 +3,6 @@ import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
 
 const lastLine = "end";
-/** An agent before 0.3.0 answers every question with the greeting of rsync's daemon. */
-const rsyncGreeting = "@RSYNCD";
 
 /** Leaves the stream open after a failure, so that it can still carry the error. */
 export async function writeLines(
@@ -28,10 +26,6 @@ export async function* readLines<T>(stream: Readable): AsyncGenerator<T> {
     rest = lines.pop() ?? "";
     for (const line of lines) {
       if (line === lastLine) return;
-      if (line.startsWith(rsyncGreeting))
-        throw new Error(
-          "the source's agent is older than 0.3.0, so the copy cannot be compared: upgrade it first",
-        );
       yield JSON.parse(line) as T;
     }
   }

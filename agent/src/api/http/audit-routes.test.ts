@@ -58,8 +58,9 @@ test("reads, refusals and failures are no activity", async () => {
 });
 
 test("not even an operator can write an entry in another's name", async () => {
-  const body = { task: "web.1", role: "services", by: "bob" };
-  expect(await as("ann").ask("/v1/activity/exec", { method: "POST", body })).toMatchObject({
+  const report = { kind: "task", name: "web.1", text: "ran a command", by: "bob" };
+  const body = { reports: [{ ...report, key: "k", cause: "principal", outcome: "done" }] };
+  expect(await as("ann").ask("/v1/audit", { method: "POST", body })).toMatchObject({
     status: 403,
   });
   expect(await activityFor("ann")).toEqual([]);

@@ -1,10 +1,10 @@
 /** The audit log: reading it, and bringing the reports of any agent to the master. */
 import { setMaxListeners } from "node:events";
-import { auditQuerySchema, auditReportsSchema, execReportSchema } from "../../contract/requests";
+import { auditQuerySchema, auditReportsSchema } from "../../contract/requests";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { Control, MasterControl } from "../../ports/control";
-import { type AuditReport, type Deed, doerOf, programOf } from "../../ports/control/watch";
+import { type AuditReport, type Deed, programOf } from "../../ports/control/watch";
 import type { Clock } from "../../ports/clock";
 import type { Disk } from "../../ports/disk";
 import type { Log } from "../../ports/log";
@@ -22,10 +22,6 @@ export const auditRoutes: readonly MasterRoute[] = [
   serve(api.reportAudit, (master, request) => {
     const { reports } = parseBody(auditReportsSchema, request, "the reports");
     return recordAll(master, reports as AuditReport[]);
-  }),
-  serve(api.reportExec, (master, request) => {
-    const { task, role, by } = parseBody(execReportSchema, request, "the report");
-    return master.record({ ...commandIn(task, role), ...doerOf(by), outcome: "done" });
   }),
 ];
 
@@ -69,7 +65,7 @@ export function openOutbox(world: ReportWorld): { keep: KeepReport; stop: () => 
   };
 }
 
-/** Resolves when the reports are stored. A master before version 0.3.0 refuses them. */
+/** Resolves when the reports are stored. */
 async function tellMaster(
   { control, token }: ReportWorld,
   { asker, signal }: { readonly asker: AgentAsker; readonly signal: AbortSignal },

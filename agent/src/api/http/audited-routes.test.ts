@@ -25,7 +25,6 @@ const withoutEntry: ByRoute<string> = {
   putOwner: "the create that follows has the entry",
   deleteOwner: "the removal before it has the entry",
   reportAudit: "it writes entries",
-  reportExec: "it writes an entry",
 };
 
 const task = { name: "x", image: "web:1", cpus: 1, memMiB: 32, env: { PASSWORD: "hunter2" } };

@@ -63,6 +63,5 @@ export async function askForRenewal(
   });
   if (message.statusCode === 200)
     return ((await json(message)) as { certificate: string }).certificate;
-  const refusal = await refusalIn(message);
-  throw message.statusCode === 404 ? new Error("its agent is too old to sign") : refusal;
+  throw await refusalIn(message);
 }

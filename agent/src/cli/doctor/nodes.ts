@@ -42,14 +42,10 @@ async function selfTest(client: ApiClient): Promise<readonly CheckResult[]> {
   const check = "self-test";
   const endMs = performance.now() + testsWithinMs;
   let view = await client.runSelfTest().catch((error: unknown) => {
-    const status = error instanceof ApiError && error.problem.status;
-    if (status === 404) return undefined;
     // Only operators may order a test. Others get the node's last result.
-    if (status === 403) return client.selfTest();
+    if (error instanceof ApiError && error.problem.status === 403) return client.selfTest();
     throw error;
   });
-  if (!view)
-    return [{ check, status: "skipped", message: "its agent is too old: deploy to upgrade it" }];
   while (view.running && performance.now() < endMs) view = await client.selfTest();
   if (!view.running) return view.checks.map(warnIfUntested);
   const message = `it has not ended within ${testsWithinMs / 60_000} min: check the machine's load`;

@@ -1,16 +1,12 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { createServer as createHttpsServer } from "node:https";
 import { connect, createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { buffer, text } from "node:stream/consumers";
 import { waitFor } from "../../../../scripts/wait";
 import { CommandLine } from "../../../test/benches/command-line";
 import { ThreeAgents, type Name } from "../../../test/benches/three-agents";
-import { TestAuthority } from "../../../test/fakes/certificates";
 import { samplePrincipal } from "../../../test/fakes/principals";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
-import { endWithProblem } from "../../api/http/broken-request";
-import { refuse } from "../../api/http/problems";
 import type { TaskSpec } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 
@@ -245,16 +241,4 @@ it("names an unknown service and a local port that is taken", async () => {
   expect(await refusal(`${taken}:db:sql`)).toMatch(
     /^2 covey: local port \d+ is in use: choose another, as in 'covey forward \d+:db:sql'/,
   );
-});
-
-it("says that an agent of 0.3.0 is too old", async () => {
-  const tls = await (await TestAuthority.make()).issue("old", "127.0.0.1");
-  const rule = "must be /v1/tasks/ID/exec";
-  const old = createHttpsServer(tls).on("upgrade", (_, socket) => {
-    socket.on("error", () => undefined);
-    endWithProblem(socket, refuse(404, "not-found", "does not accept a WebSocket", { rule }));
-  });
-  covey.files = { "/ca.pem": tls.ca };
-  covey.env["COVEY_API"] = `https://127.0.0.1:${await listen(old, "127.0.0.1")}`;
-  expect(await refusal("db")).toMatch(/^1 .*older than 0.4.0 and cannot forward ports: upgrade/);
 });

@@ -8,9 +8,6 @@ import {
 import { ApiError, UnreachableError } from "../../contract/index";
 import { TcpTunnel } from "../../lib/websocket/tcp-tunnel";
 
-/** Agents before 0.4.0 refuse every other WebSocket with this rule. */
-const ruleOfOlderAgents = "must be /v1/tasks/ID/exec";
-
 /** Connects to a port of a task, or of a service's instance. Throws ApiError or UnreachableError. */
 export async function openTunnel(
   reach: Reach,
@@ -19,7 +16,7 @@ export async function openTunnel(
 ): Promise<{ readonly tunnel: TcpTunnel; readonly view: ForwardView }> {
   // A task's id has dots, so it cannot be a service's name.
   const path = `/v1/${name.includes(".") ? "tasks" : "services"}/${name}/forward`;
-  const socket = await openWebSocket(reach, path).catch(explainOlderAgent);
+  const socket = await openWebSocket(reach, path);
   const endpoint = `https://${new URL(socket.url).host}`;
   const tunnel = new TcpTunnel(socket, forwardProtocol);
   socket.resume();
@@ -30,11 +27,4 @@ export async function openTunnel(
   if ("problem" in answer || input.dryRun === true) tunnel.close();
   if ("problem" in answer) throw new ApiError(answer.problem, endpoint);
   return { tunnel, view: answer };
-}
-
-function explainOlderAgent(error: unknown): never {
-  if (!(error instanceof ApiError) || error.problem.rule !== ruleOfOlderAgents) throw error;
-  const detail =
-    "this agent is older than 0.4.0 and cannot forward ports: upgrade its node by a deploy with this version of Covey";
-  throw new ApiError({ ...error.problem, detail }, error.endpoint);
 }

@@ -196,14 +196,6 @@ describe("reboot", () => {
     expect(await lastLine(["n2", "n3"])).toBe("rebooted n3");
   });
 
-  it("works with a master of 0.4.0, which refuses a shutdown's reason", async () => {
-    const { cluster } = room.site();
-    const putShutdown: typeof cluster.putShutdown = (body) =>
-      body.reason ? refusal("bad-request")() : cluster.putShutdown(body);
-    await reboot(room.site({ cluster: { ...cluster, putShutdown } }), all);
-    expect([room.deeds, room.harmed]).toEqual([inTurn, []]);
-  });
-
   it("gives the node back if its member refuses to stop", async () => {
     room.refuses = true;
     await expect(reboot(room.site(), all)).rejects.toThrow("n2 was not rebooted, and takes tasks");

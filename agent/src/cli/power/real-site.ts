@@ -1,7 +1,7 @@
 /** Joins the commands' steps with the API, SSH, the terminal and the clock. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { withSettings } from "../../client/index";
-import { isMissing, type SshServer } from "../../contract/index";
+import { type SshServer } from "../../contract/index";
 import { confirm } from "../confirm";
 import { clientOf, type ConnectionOptions, connections, lastingReach } from "../connection";
 import { findCluster } from "../find-cluster";
@@ -56,12 +56,8 @@ export async function withSite(
     maxWaitMs: options.maxWait * 1000,
   };
   try {
-    await client.shutdown().catch((cause: unknown) => {
-      if (!isMissing(cause)) throw cause;
-      throw new Error("the command needs agents of 0.4.0 or later: deploy to upgrade them", {
-        cause,
-      });
-    });
+    // Fails before anything is changed if the caller lacks the right, or the master is not ready.
+    await client.shutdown();
     await work(site);
   } finally {
     stop();

@@ -108,12 +108,7 @@ export async function stopTasks(
   const { cluster } = site;
   let [renewedMs, told] = [-Infinity, ""];
   const renew = async (): Promise<void> => {
-    await cluster.putShutdown({ nodes, reason }, site.patiently()).catch((error: unknown) => {
-      // A master of 0.4.0 does not know `reason`.
-      if (!reason || !(error instanceof ApiError) || error.problem.code !== "bad-request")
-        throw error;
-      return cluster.putShutdown({ nodes }, site.patiently());
-    });
+    await cluster.putShutdown({ nodes, reason }, site.patiently());
     renewedMs = site.nowMs();
   };
   await renew();

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type ApiClient,
-  isMissing,
   type VolumeAction,
   type VolumeMemberView,
   type VolumeView,
@@ -101,8 +100,8 @@ export async function leaveNode(
 ): Promise<void> {
   for (;;) {
     const volumes = await client.volumes().catch((error: unknown) => {
-      // A plain drain does not depend on the answer, and an older master has no volumes.
-      if (moves && !isMissing(error)) throw error;
+      // A plain drain does not depend on the answer.
+      if (moves) throw error;
       return [];
     });
     const here = volumes.flatMap((volume) =>

@@ -13,7 +13,7 @@ import { type BackupsCommands, routes, rules } from "./commands";
 import { backupMetrics } from "./metrics";
 import { Repository } from "./repository";
 import type { Restore, RestoreParts } from "./restore";
-import { olderAgentsOf, orRefusal, readyStatus, statusOf } from "./status";
+import { orRefusal, readyStatus, statusOf } from "./status";
 import { VoterCopies } from "./voter-copies";
 
 /** Also the delay of the first backup, by which time a new cluster has its services. */
@@ -141,7 +141,7 @@ export class BackupsFramework implements Framework<BackupsCommands> {
         "voters",
         "backup-old",
         "warning",
-        `the cluster's last backup is over a day old: ${olderAgentsOf(this.host) ?? "run 'covey backup'"}`,
+        "the cluster's last backup is over a day old: run 'covey backup'",
       );
     if (lapse !== undefined)
       add(

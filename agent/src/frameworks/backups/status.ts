@@ -9,10 +9,9 @@ import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
-import { explainOlderAgents } from "../kit/older-agents";
 
 /** undefined: the store has never been backed up. A damaged value begins a new line, which prunes nothing. */
-export function statusOf(host: FrameworkHost): BackupStatus | undefined {
+export function statusOf(host: Pick<FrameworkHost, "desired">): BackupStatus | undefined {
   try {
     return readStored(statusFields, itemOf(host.desired(), "status"));
   } catch {
@@ -20,18 +19,11 @@ export function statusOf(host: FrameworkHost): BackupStatus | undefined {
   }
 }
 
-/** Why the cluster can neither be backed up nor restored. */
-export function olderAgentsOf(host: FrameworkHost): string | undefined {
-  return explainOlderAgents(host, { part: "backup", since: "0.3.0" });
-}
-
 /** The status, which is stored first if there is none. Throws ControlError if nothing may be changed now. */
 export async function readyStatus(host: FrameworkHost): Promise<BackupStatus> {
   await host.settled();
   if (isRestoring(host.desired()))
     throw new ControlError("recovering", "a restore is being written: ask again in a moment");
-  const older = olderAgentsOf(host);
-  if (older !== undefined) throw new ControlError("conflict", older);
   const stored = statusOf(host);
   if (stored) return stored;
   const status = { line: host.random.hex(8), paused: [] };

@@ -7,7 +7,7 @@ import type { BackupsWorld } from "../../ports/backups";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import { tolerate } from "../kit/unexpected";
-import { olderAgentsOf, readyStatus, statusOf } from "./status";
+import { readyStatus, statusOf } from "./status";
 
 /** The backups on the voters' disks. */
 export class VoterCopies {
@@ -23,7 +23,6 @@ export class VoterCopies {
 
   /** Makes a backup if one is due, or else repeats the copies that failed. Never rejects. */
   async round(): Promise<void> {
-    if (olderAgentsOf(this.host) !== undefined) return;
     const ageMs = this.host.clock.wallMs() - (statusOf(this.host)?.savedMs ?? -Infinity);
     try {
       // A time far in the future comes from a clock that was wrong.

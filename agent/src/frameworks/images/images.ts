@@ -10,7 +10,6 @@ import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUsers, LayerUploads, OrderBlobs, PreloadImage } from "../../ports/images";
 import { tolerate } from "../kit/unexpected";
-import { explainOlderAgents } from "../kit/older-agents";
 import { type ImagesCommands, routes, rules } from "./commands";
 import { Copies } from "./copies";
 import { assemble, readConfigs } from "./manifests";
@@ -161,8 +160,6 @@ export class ImagesFramework implements Framework<ImagesCommands> {
 
   private async beginUpload(): Promise<void> {
     await this.read();
-    const older = explainOlderAgents(this.host, { part: "images", since: "0.3.0" });
-    if (older !== undefined) throw new ControlError("conflict", `no image is stored: ${older}`);
     await this.records.noteUse();
     this.roundIn(roundEveryMs);
   }

@@ -1,4 +1,3 @@
-import { olderAgents } from "../../contract/index";
 import { type OwnImage, ownImage, referenceOf } from "../../model/image/reference";
 import { Semaphore } from "../../model/semaphore";
 import type { FrameworkHost } from "../../ports/framework";
@@ -17,10 +16,8 @@ export function preloadOnUsers(
   preload: PreloadImage,
   own: OwnImage,
 ): void {
-  const agents = [...(host.agents?.() ?? [])].map(([name, version]) => ({ name, version }));
-  if (olderAgents({ part: "preload", since: "0.4.0" }, agents) !== undefined) return;
   const pulling = new Semaphore(nodesAtOnce);
-  for (const { name: node } of agents)
+  for (const node of host.agents?.().keys() ?? [])
     if (host.master?.tasksOn(node).some(({ image }) => ownImage(image)?.name === own.name))
       pulling
         .run(() => preload(node, referenceOf(own)))

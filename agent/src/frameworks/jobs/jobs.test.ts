@@ -1,5 +1,5 @@
 import { JobsBench } from "../../../test/benches/jobs-bench";
-import { member, nodeInfo } from "../../../test/samples/specs";
+import { nodeInfo } from "../../../test/samples/specs";
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -418,14 +418,6 @@ describe("somebody to notify", () => {
       expect.objectContaining({ event: "recovered", run: "20260101T020000Z" }),
     ]);
     expect(JSON.stringify([...bench.jobs.jobs()])).not.toContain("secret");
-  });
-});
-
-describe("an older agent in the cluster", () => {
-  it("keeps jobs out, because it may be the next master", async () => {
-    const n2 = member("n2");
-    bench.members.set("n2", { ...n2, record: { ...n2.record, version: "0.1.0" } });
-    await expect(bench.put(nightly)).rejects.toThrow("upgrade first the agents of n2 (0.1.0)");
   });
 });
 

@@ -17,7 +17,6 @@ import { readStored } from "../../model/definition/read";
 import { jobFields, type JobSpec } from "../../model/job";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import type { ImageUse, ImageUsers } from "../../ports/images";
@@ -180,10 +179,6 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       ...this.scheduler.roomWants.of(mayPreempt, holders, instantOf(this.host.clock)),
     ],
   };
-
-  disowns({ labels }: TaskSpec): boolean {
-    return !(taskLabels.job in labels);
-  }
 
   /** With the earlier definitions that open runs still use. */
   definitions(): JobSpec[] {

@@ -1,5 +1,5 @@
 import { JobsBench } from "../../../test/benches/jobs-bench";
-import { member, nodeInfo } from "../../../test/samples/specs";
+import { nodeInfo } from "../../../test/samples/specs";
 import type { OneOffView } from "../../contract/index";
 import { backupJob, backupVariable } from "../../model/backup/backup";
 import type { TaskSpec } from "../../model/task/task";
@@ -141,15 +141,6 @@ describe("a one-off", () => {
       await bench.pass(6000);
       expect(oneOffs()).toEqual(started);
     });
-  });
-
-  it("is refused until an older agent is upgraded", async () => {
-    await bench.put(migrate);
-    const n3 = member("n3");
-    bench.members.set("n3", { ...n3, record: { ...n3.record, version: "0.4.0" } });
-    await expect(start()).rejects.toThrow(/upgrade first the agents of n3 \(0.4.0\)/);
-    bench.members.set("n3", n3);
-    expect(await start()).toMatchObject({ task });
   });
 
   it("is refused for the job that gets the cluster's backup", async () => {

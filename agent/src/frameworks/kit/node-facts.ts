@@ -2,7 +2,6 @@ import { concerns, type TaskNeeds } from "../../model/node/self-test";
 import { holdsPort } from "../../model/sharing/resources";
 import type { TaskSpec } from "../../model/task/task";
 import type { FrameworkHost } from "../../ports/framework";
-import { explainOlderAgents } from "./older-agents";
 
 /** The master's facts about nodes, beyond their offers. */
 export interface NodeFacts {
@@ -12,8 +11,6 @@ export interface NodeFacts {
   readonly ownPortsOf: (node: string) => readonly number[];
   /** The tasks of all frameworks that have not ended on the node, or are about to start there. */
   readonly tasksOn: (node: string) => readonly TaskSpec[];
-  /** Why no task gets a port outside the ranges yet. undefined: tasks may. */
-  readonly explainOlder: () => string | undefined;
   /** Why the image cannot run on the node. undefined: nothing is known against it. */
   readonly explainImage: (image: string, node: string) => string | undefined;
   /** Whether the node fails a check that concerns such a task, or lacks the task's network. */
@@ -29,7 +26,6 @@ export const noFacts: NodeFacts = {
   isInRange: () => true,
   ownPortsOf: () => [],
   tasksOn: () => [],
-  explainOlder: () => undefined,
   explainImage: () => undefined,
   isUnfit: () => false,
   lostNodes: () => [],
@@ -41,9 +37,6 @@ interface Others extends Pick<NodeFacts, "explainImage"> {
   readonly heldOn: (node: string) => readonly TaskSpec[];
 }
 
-/** An older master would count such a port as a resource that its node does not have. */
-const outsidePart = { part: "a host port outside the nodes' range", since: "0.3.0" };
-
 export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): NodeFacts {
   const { master } = host;
   if (!master) return noFacts;
@@ -54,7 +47,6 @@ export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): 
       ),
     ownPortsOf: (node) => master.infoOf(node)?.ownPorts ?? [],
     tasksOn: (node) => [...master.tasksOn(node), ...heldOn(node)],
-    explainOlder: () => explainOlderAgents(host, outsidePart),
     explainImage,
     isUnfit: (node, task) => {
       const { failedChecks = [], isolation } = master.infoOf(node) ?? {};
@@ -72,7 +64,6 @@ export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): 
 /** Asks only once about the whole cluster, for a caller that looks at each node by itself. */
 export function remembering(facts: NodeFacts): NodeFacts {
   const inRange = new Map<number, boolean>();
-  let older: { readonly why: string | undefined } | undefined;
   return {
     ...facts,
     isInRange: (port) => {
@@ -80,6 +71,5 @@ export function remembering(facts: NodeFacts): NodeFacts {
       inRange.set(port, found);
       return found;
     },
-    explainOlder: () => (older ??= { why: facts.explainOlder() }).why,
   };
 }

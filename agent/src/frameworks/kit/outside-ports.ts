@@ -19,7 +19,6 @@ interface Claim {
 /** The claims of one kind of task on ports outside the nodes' ranges. */
 export class OutsidePorts {
   private readonly claims: readonly Claim[];
-  private readonly older: string | undefined;
   /** Nodes that have got such a task since this object was made. */
   private readonly taken = new Set<string>();
 
@@ -33,7 +32,6 @@ export class OutsidePorts {
       const port = fixedPort(one, need.network);
       return port === undefined || facts.isInRange(port) ? [] : { port, protocol: one.protocol };
     });
-    this.older = this.claims.length === 0 ? undefined : facts.explainOlder();
   }
 
   readonly has = (port: number): boolean => this.claims.some((one) => one.port === port);
@@ -45,7 +43,7 @@ export class OutsidePorts {
   /** Why a port keeps the task off the node. `placed`: the tasks that this pass has put there. */
   explain(node: string, placed: readonly TaskSpec[] = []): string | undefined {
     if (this.claims.length === 0 && this.need.sharedPorts === undefined) return undefined;
-    return this.older ?? this.explainOwn(node) ?? this.explainHeld(node, placed);
+    return this.explainOwn(node) ?? this.explainHeld(node, placed);
   }
 
   private explainOwn(node: string): string | undefined {

@@ -9,7 +9,6 @@ import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { AskMember } from "../../ports/volumes";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { RetryLoop } from "../kit/retry-loop";
-import { explainOlderAgents } from "../kit/older-agents";
 import type { MaintenanceCommands } from "./commands";
 import { dependenceOf, serviceTitle, volumeTitle } from "./dependence";
 import { objectionsOf } from "./objections";
@@ -91,13 +90,10 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
     return { nodes, stopping: [...this.dueOn(nodes).keys()].sort() };
   }
 
-  /** An older agent may be the next master, and would start the stopped tasks again. */
   private refuseUnknown(): void {
     const { host } = this;
     const unread = host.unread() ?? (host.recovering() && stillRecovering());
     if (unread) throw unread;
-    const older = explainOlderAgents(host, { part: "shutdown", since: "0.4.0" });
-    if (older !== undefined) throw new ControlError("conflict", older);
   }
 
   private async look(): Promise<void> {

@@ -1,11 +1,8 @@
 import { benchHealth } from "../../../test/benches/worker-bench";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
-import { emptyDesiredState } from "../../model/desired-state";
 import { subnetsOf } from "../../model/node/cluster-network";
 import type { RefusedLink } from "../../model/node/refused-link";
-import type { FrameworkHost } from "../../ports/framework";
 import { differingNodeProblems } from "./differing-nodes";
-import { NetworkFramework } from "./network";
 import { type Client, notLinkedProblems } from "./not-linked";
 import { afterClaim, type Subnets } from "./subnets";
 
@@ -38,20 +35,6 @@ describe("a claim for a subnet", () => {
 
   it("gets none of a range that is used up", () => {
     expect(claim({ held: { a: first, b: second, c: third, d: fourth } })).toBeUndefined();
-  });
-
-  it("stores nothing while an older agent is in the cluster", async () => {
-    const commit = jest.fn();
-    const nodes = { n1: { name: "n1", address: "10.0.0.1", voter: true, draining: false } };
-    const host: Partial<FrameworkHost> = {
-      commit,
-      settled: () => Promise.resolve(),
-      desired: () => ({ ...emptyDesiredState, nodes }),
-      agents: () => new Map([["n2", "0.4.0"]]),
-    };
-    const { commands } = new NetworkFramework(host as FrameworkHost, () => []);
-    await expect(commands.claim("n1", { range }, {})).rejects.toThrow("agents of n2 (0.4.0)");
-    expect(commit).not.toHaveBeenCalled();
   });
 });
 

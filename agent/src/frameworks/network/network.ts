@@ -17,7 +17,6 @@ import { isIsolated } from "../../model/task/task-network";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
-import { explainOlderAgents } from "../kit/older-agents";
 import { differingNodeProblems } from "./differing-nodes";
 import { type NodeTasks, notLinkedProblems } from "./not-linked";
 import { afterClaim, type Subnets } from "./subnets";
@@ -93,8 +92,6 @@ export class NetworkFramework implements Framework<NetworkCommands> {
     const { nodes } = this.host.desired();
     const isNode = (name: string): boolean => Object.hasOwn(nodes, name);
     if (!isNode(node)) throw new ControlError("conflict", `node '${node}' has not attached yet`);
-    const older = explainOlderAgents(this.host, { part: "network", since: "0.5.0" });
-    if (older !== undefined) throw new ControlError("conflict", older);
     const before = this.subnets();
     const next = afterClaim(before, node, claim, { isNode, announced });
     const subnet = next?.held[node];

@@ -68,11 +68,6 @@ it.each([
     expect((await ask("ann", method, `/${kind}/web`)).status).toBe(status);
 });
 
-it("stores no owner while the cluster has an older agent", async () => {
-  versions.set("n2", "0.4.0");
-  expect([(await ask("operator", "PUT", "/service/web")).status, records.size]).toEqual([409, 0]);
-});
-
 it("lists the others beside a damaged record", async () => {
   await ask("operator", "PUT", "/service/web");
   records.set("of/service/api", "{");

@@ -17,7 +17,6 @@ import type {
   FrameworkRequest,
 } from "../../ports/framework";
 import { type RecordKind, RecordReader } from "../kit/record-reader";
-import { explainOlderAgents } from "../kit/older-agents";
 
 /** undefined removes the record. Throws ControlError. */
 type SetOwner = (kind: OwnedKind, name: string, owner: Owner | undefined) => Promise<void>;
@@ -116,9 +115,6 @@ export class OwnersFramework implements Framework<OwnersCommands> {
   }
 
   private async set(kind: OwnedKind, name: string, owner: Owner | undefined): Promise<void> {
-    const older = explainOlderAgents(this.host, { part: "owners", since: "0.5.0" });
-    if (owner && older !== undefined)
-      throw new ControlError("conflict", `no owner is stored: ${older}`);
     await this.host.records.write(new Map([[keyOf(kind, name), owner && JSON.stringify(owner)]]));
   }
 }

@@ -1,7 +1,6 @@
 import type { ServiceView } from "../../contract/index";
 import { type Leading, servicesUsedBy } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
-import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import { RetryLoop } from "../kit/retry-loop";
 import type { GoodVersions } from "./versions/good-versions";
@@ -57,9 +56,9 @@ export class Retirement {
     await this.host.settled();
     const spec = this.host.desired().services[name];
     const users = (spec && this.mayStay(spec) && (await this.usersOf(name)).get(name)) || [];
-    if (users.length > 0 && (await this.mark(name))) return users;
-    await this.parts.remove(name);
-    return [];
+    if (users.length === 0) await this.parts.remove(name);
+    else await this.parts.specs.add(name, (stored) => ({ ...stored, retired: true }));
+    return users;
   }
 
   /** Call it before a user declares the service again. Resolves to whether it was retired. */
@@ -85,17 +84,6 @@ export class Retirement {
   private mayStay(spec: ServiceSpec): boolean {
     const mayServe = this.host.recovering() || this.parts.readyTasks(spec.name).length > 0;
     return !endsAtOnce(spec) && (mayServe || spec.scale !== undefined);
-  }
-
-  /** false: the cluster has an older agent, which could not read the mark. */
-  private async mark(name: string): Promise<boolean> {
-    try {
-      await this.parts.specs.add(name, (stored) => ({ ...stored, retired: true }));
-      return true;
-    } catch (error) {
-      if (error instanceof ControlError && error.fault === "conflict") return false;
-      throw error;
-    }
   }
 
   private async removeUnused(): Promise<void> {

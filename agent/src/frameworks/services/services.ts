@@ -35,7 +35,6 @@ import type { MasterKnown } from "./state/sight";
 import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
 import { HomeRecords } from "./versions/home-records";
-import { HostVariable } from "./versions/host-variable";
 import { type Change, History } from "./versions/history";
 import { MemberStops } from "./requests/member-stops";
 import { problemsOfServices } from "./views/problems";
@@ -128,7 +127,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly folders: FolderChecks | undefined;
   private readonly homes: HomeRecords;
   private readonly specs: SpecWriter;
-  private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
   private readonly canaries: CanaryWatch;
   private readonly members: MemberStops;
@@ -176,7 +174,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         this.tell((at) => scheduler.answer(spec, { folders }, at)),
       );
     this.specs = new SpecWriter(host);
-    this.hostVariable = new HostVariable(host, this.history, this.specs);
     this.versions = this.goodVersions();
     this.canaries = new CanaryWatch(host, {
       canaries: () => this.queries.canaries(),
@@ -431,7 +428,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   /** Writes only what changes. */
   private async store(asked: ServiceSpec, by?: string): Promise<ServiceView> {
-    await this.hostVariable.marked();
     this.refuseWrongVolumes(asked);
     await this.versions.endRollback(asked.name);
     const wanted = await this.withGoodImage(await this.equip(asked));
@@ -582,7 +578,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   /** The service as it is stored, to be changed. `done` completes "it cannot be ...". */
   private async stored(name: string, done: string): Promise<ServiceSpec> {
     await this.host.settled();
-    await this.hostVariable.marked();
     const desired = this.host.desired();
     if (isUnread(desired, name))
       throw new ControlError(

@@ -26,7 +26,6 @@ export async function declare(
 ): Promise<void> {
   await registry.host.settled();
   if (registry.host.recovering()) throw stillRecovering();
-  refuseForOlder(registry, spec);
   for (const { name } of jobs) {
     const job = findJob(registry.world.jobs, name);
     if (job && !isOwn(job, spec.name))
@@ -97,12 +96,6 @@ export async function undeclare(registry: Registry, name: string): Promise<void>
     const volume = registry.get(name);
     return [{ ...volume, removed: volume.removed ?? volume.onDestroy }];
   });
-}
-
-/** The store would refuse it, too, but older agents would fail the search before. */
-function refuseForOlder(registry: Registry, spec: VolumeSpec): void {
-  const older = registry.olderAgents(spec);
-  if (older) throw new ControlError("conflict", `volume '${spec.name}' is not stored: ${older}`);
 }
 
 function changed(registry: Registry, before: Volume, spec: VolumeSpec): Volume {

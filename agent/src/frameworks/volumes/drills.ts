@@ -43,10 +43,7 @@ export function requestDrill(registry: Registry, account: DiskAccount, volume: V
     drill: true,
   };
   const drills = { ...first.drills, postponed: undefined };
-  const next = withMember(volume, 0, advanced(first, { staged, drills }));
-  const older = registry.olderAgents(next);
-  if (older) throw refusal(`cannot have a drill: ${older}`);
-  return next;
+  return withMember(volume, 0, advanced(first, { staged, drills }));
 }
 
 function obstacleOf(registry: Registry, volume: Volume): string | undefined {

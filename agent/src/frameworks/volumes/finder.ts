@@ -1,5 +1,4 @@
 /** Searches each node that attaches for data that no record knows, as after a rebuild without that node. */
-import { isOlder } from "../../model/node/version-order";
 import {
   advanced,
   freshMember,
@@ -14,9 +13,6 @@ import {
 import { tolerate } from "../kit/unexpected";
 import type { Registry } from "./registry";
 import { copyOf, type Found } from "./search";
-
-/** Older agents list only the copies of one volume, so they are searched after their upgrade. */
-const listsAllSince = "0.3.0";
 
 export class Finder {
   /** By node: the volumes of which it has copies that no record has taken. undefined: not searched. */
@@ -49,9 +45,6 @@ export class Finder {
 
   private async searchOn(node: string): Promise<void> {
     const { registry } = this;
-    // The mesh may learn of a node's version only after the node has attached.
-    const version = registry.host.agents?.().get(node);
-    if (version === undefined || isOlder(version, listsAllSince)) return;
     // A copy that is removed while the node answers is not a stray.
     const known = recordedCopies(registry.volumes.values());
     const answer = await registry.order(node, { kind: "find", volume: undefined });

@@ -20,8 +20,6 @@ export function withFilling(
   if (filling !== fillingOffered) return next;
   // A filling that fails begins anew, because the files or the volume's size may be corrected.
   if (first.filling !== undefined && first.problem === undefined) return volume;
-  const older = registry.olderAgents(next);
-  if (older) throw new ControlError("conflict", `volume '${name}' cannot be filled: ${older}`);
   throw new ControlError(
     "not-found",
     `volume '${name}' has no data yet: store its files as an image, and name that as 'filling'`,

@@ -29,7 +29,7 @@ export async function beginImport(
   const { random, clock } = registry.host;
   const key = random.hex(8);
   const staging = (): Volume => withImport(registry, account, request, key);
-  // An older agent would not know the call for its files, so the refusals come first.
+  // The refusals come first, so that no node is asked for files in vain.
   staging();
   const archive = source ? await offered(registry, source) : ({ kind: "upload", key } as const);
   await registry.update(() => {
@@ -60,9 +60,7 @@ function withImport(
   const copy = registry.newCopy(volume, chooseHome(registry, account, request));
   const staged = { job: "", backup: "", key, copy, claims: [], imported: true };
   const rest = first.fresh ? withoutCopy(first) : first;
-  const next = withMember(volume, 0, advanced(rest, { staged, givenUp: undefined }));
-  refuseFor(registry.olderAgents(next));
-  return next;
+  return withMember(volume, 0, advanced(rest, { staged, givenUp: undefined }));
 }
 
 function obstacleOf({

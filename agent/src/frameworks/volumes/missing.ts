@@ -40,7 +40,6 @@ async function inspected<C extends Copy>(pass: Pass, copy: C): Promise<C> {
   );
   if (!found) return copy;
   const exists = found.copies.some(({ id, mark }) => id === copy.id && mark === copy.mark);
-  // An agent before 0.4.0 does not say what it once had.
   const cause = found.hidden?.includes(copy.id) === false ? "erased" : "hidden";
   const missing = exists ? undefined : cause;
   return missing === copy.missing ? copy : { ...copy, missing };

@@ -1,5 +1,4 @@
 /** Chooses where a member moves, and which other volumes must move along. */
-import { isOlder } from "../../model/node/version-order";
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import type { TaskSpec } from "../../model/task/task";
 import {
@@ -16,8 +15,6 @@ import { listRefusals } from "../kit/refusals";
 import { explainHome } from "../kit/volume-places";
 import type { DiskAccount } from "./disk-account";
 import { type Registry, withMember } from "./registry";
-
-const comparesSince = "0.3.0";
 
 interface Request {
   readonly volume: Volume;
@@ -85,22 +82,6 @@ function converted(registry: Registry, account: DiskAccount, request: Request): 
   return withMember(volume, number, advanced(member, { move, givenUp: undefined }));
 }
 
-/**
- * Why data must not move between these nodes. Agents before 0.3.0 do not compare their copies, and
- * an old rsync may corrupt them. Within one node the source is a snapshot, which is copied safely.
- */
-export function explainUncompared(
-  { host }: Registry,
-  from: string,
-  to: string,
-): string | undefined {
-  const versions = host.agents?.();
-  const older = [from, to].find((node) => isOlder(versions?.get(node) ?? "", comparesSince));
-  return from === to || older === undefined
-    ? undefined
-    : `the agent of node ${older} is older than ${comparesSince} and cannot compare a copy with its source: upgrade it first`;
-}
-
 /** The volumes that services mount together with this one, and those services. */
 function companionsOf(registry: Registry, { name }: Volume) {
   const all = Object.values(registry.host.desired().services);
@@ -161,7 +142,6 @@ function chooseTarget(
       const reasons = [
         ...volumes.map((moved) => explainHome(moved, number, one)),
         ...services.map(({ constraints }) => explainNode(constraints, one)),
-        explainUncompared(registry, from, one.node),
         explainShortage(one.free, need),
       ];
       return { node: one.node, rule: "volume", message: reasons.find(Boolean) ?? "" };

@@ -13,7 +13,6 @@ import {
 } from "../../model/volume/record";
 import type { LiveTask } from "../../ports/master-access";
 import { provenAfterMs } from "../kit/backoff";
-import { explainUncompared } from "./move-request";
 import type { Pass, Step } from "./pass";
 import { isInstance } from "./registry";
 import { insist } from "./rules";
@@ -27,8 +26,8 @@ export const move: Step = async (pass) => {
   const { member, memory } = pass;
   const { move, copy } = member;
   if (!move || !copy) return undefined;
-  const refusal = !isSwitched(move) && explainPointless(pass, move, copy);
-  if (refusal) return givenUp(member, refusal);
+  if (!isSwitched(move) && move.other.storage !== pass.volume.storage)
+    return givenUp(member, "the volume's 'storage' has changed");
   pass.isBusy = true;
   try {
     const away = isSwitched(move)
@@ -44,11 +43,6 @@ export const move: Step = async (pass) => {
     return givenUp(member, errorMessage(error));
   }
 };
-
-function explainPointless({ registry, volume }: Pass, { other }: Move, copy: Copy) {
-  if (other.storage !== volume.storage) return "the volume's 'storage' has changed";
-  return explainUncompared(registry, copy.node, other.node);
-}
 
 function givenUp(member: Member, why: string): Member {
   return {
@@ -70,7 +64,7 @@ const phases: Record<Move["phase"], Phase> = {
   async finishing(pass, move, copy) {
     const pulled = isUnused(pass) && (await pull(pass, move, copy));
     if (!pulled) return undefined;
-    // An older agent may still restore a snapshot: that keeps its source in any case.
+    // The restore of a snapshot keeps its source in any case.
     insist(
       pulled.copy?.compared === true || move.snapshot !== undefined,
       "it would switch to a copy that was not compared with its source",
@@ -124,7 +118,7 @@ function isUnused({ member, report }: Pass): boolean {
 
 /**
  * The source is deleted only if the target has proved equal to it. Otherwise it stays as an old copy:
- * after a restore from a snapshot, and after a switch that a master before 0.3.0 has made.
+ * after a restore from a snapshot, and after a switch without a comparison.
  */
 function finished({ member, report }: Pass, { other, snapshot }: Move): Member | undefined {
   if (!report) return undefined;

@@ -1,4 +1,4 @@
-import { type JobView, newestPart, type Report, type RunView } from "../../contract/index";
+import { type JobView, type Report, type RunView } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
@@ -18,7 +18,6 @@ import type { ImportCalls, OrderVolume } from "../../ports/volumes";
 import type { OwnRunRequest } from "../kit/job-owner";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
-import { explainOlderAgents } from "../kit/older-agents";
 import { checkChange } from "./rules";
 
 const lostCheckMs = 250;
@@ -157,12 +156,6 @@ export class Registry {
       (one, index) => index !== number && index < members && this.isServed(one),
     );
     return others.length > members / 2 || (isOrdered && members === 2 && others.length > 0);
-  }
-
-  /** Names the agents that could not read this record, or a part of one. undefined: all can. */
-  olderAgents(record: Partial<Volume>): string | undefined {
-    const part = newestPart("volumes", record);
-    return part && explainOlderAgents(this.host, part);
   }
 
   isGone(node: string): boolean {

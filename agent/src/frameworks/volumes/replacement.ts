@@ -82,10 +82,7 @@ async function begin(pass: Pass, { node }: LiveTask): Promise<Member | undefined
     copies.some((one) => one.uid === volume.uid && one.member === number && one.role === "current")
   )
     return undefined;
-  const successor = registry.newCopy(volume, node);
-  const next = advanced(member, { successor });
-  // An older master would not know the second copy, so the waiting task must be proof enough.
-  return registry.olderAgents({ states: [next] }) ? { ...renewed(member), copy: successor } : next;
+  return advanced(member, { successor: registry.newCopy(volume, node) });
 }
 
 /** All volumes of the task change their node in one write. Otherwise no node could have them all. */

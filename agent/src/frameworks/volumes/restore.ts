@@ -40,10 +40,9 @@ export function requestRestore(
   const node = hasOwnData ? chooseNode(registry, account, volume) : undefined;
   if (node !== undefined) {
     if (isStaging(first)) throw refusal(volume, "is being restored: try again afterwards");
-    const staging = withMember(volume, 0, withRestore(registry, volume, { first, node }, source));
-    if (!registry.olderAgents(staging)) return staging;
+    return withMember(volume, 0, withRestore(registry, volume, { first, node }, source));
   }
-  // No task can go on with the present data, or an older master would not know a staged copy.
+  // No task can go on with the present data.
   return restoredInPlace(registry, volume, source);
 }
 

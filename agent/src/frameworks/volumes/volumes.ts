@@ -135,11 +135,6 @@ export class VolumesFramework implements Framework<VolumesCommands> {
     return awaitedFillings(this.registry);
   }
 
-  /** It launches nothing. */
-  disowns(): boolean {
-    return true;
-  }
-
   private wake({ name, states }: Volume): void {
     const before = this.loops.get(name) ?? [];
     const loops = states.map(

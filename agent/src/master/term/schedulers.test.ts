@@ -1,7 +1,7 @@
 import { builtInIds } from "../../../test/samples/built-in";
 import { frameworkInfo } from "../../../test/benches/kernel-bench";
 import { MasterBench } from "../../../test/benches/master-bench";
-import { taskSpec, taskStatus } from "../../../test/samples/specs";
+import { taskSpec } from "../../../test/samples/specs";
 import type { FrameworkInfo } from "../../model/sharing/framework";
 import type { SchedulerEvent } from "../../model/sharing/scheduler";
 import type { Subscription } from "../../ports/control/frameworks";
@@ -285,32 +285,5 @@ describe("a role's settings", () => {
       fault: "invalid",
       message: "role 'eng': guarantee.cpus 3 is above its limit 2",
     });
-  });
-});
-
-describe.each(["jobs", "volumes"])("an external framework that 0.1.0 knew as '%s'", (id) => {
-  it("keeps its task until an operator removes it, and its scheduler is told so", async () => {
-    const bench = new MasterBench("n1");
-    const door = bench.store.door("n1");
-    await bench.settled(door.claim(1));
-    const framework = { id, info: frameworkInfo({ roles: ["team"] }) };
-    await bench.settled(door.commit(1, [{ kind: "put-framework", framework }]));
-    const spec = taskSpec("a", { framework: id, role: "team" });
-    bench.agent("n1").tasks.set("a", { spec, status: taskStatus("a", "n1", "TASK_RUNNING") });
-    const master = bench.master("n1");
-    master.start(2);
-    bench.attachAll("n1");
-    await bench.clock.advanceSettled(3_600_000);
-    expect(bench.tasks()).toEqual(["a"]);
-    await expect(new Scheduler(bench).subscribe(master, id)).rejects.toThrow(
-      `run on until 'covey frameworks remove ${id}' ends them`,
-    );
-    await bench.settled(master.control.teardown(id));
-    await bench.clock.advanceSettled(100);
-    expect(bench.tasks()).toEqual([]);
-    expect(bench.store.state.frameworks?.[id]).toBeUndefined();
-    await expect(bench.settled(master.control.teardown(id))).rejects.toThrow(
-      "no external framework",
-    );
   });
 });

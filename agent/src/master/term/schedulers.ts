@@ -12,7 +12,6 @@ import type {
   SubscribeRequest,
   Subscription,
 } from "../../ports/control/frameworks";
-import type { Framework } from "../../ports/framework";
 import type { DesiredWriter } from "./desired-writer";
 import type { KernelEvent } from "../kernel/events";
 import type { Kernel } from "../kernel/kernel";
@@ -24,7 +23,6 @@ export interface SchedulersWorld {
   readonly term: number;
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
-  builtIn(id: string): Framework | undefined;
   dispatch(event: KernelEvent): void;
   /** As `Subscription.kill`. */
   kill(framework: string, call: KillCall): Promise<void>;
@@ -78,25 +76,10 @@ export class Schedulers {
     const { kernel, writer } = this.world;
     await writer.settled();
     const known = kernel.frameworks().get(id);
-    if (!known) throw unknownFramework(kernel, id);
-    if (known.builtIn) return this.removeDisplaced(id);
+    if (!known || known.builtIn) throw unknownFramework(kernel, id);
     await writer.commit([{ kind: "delete-framework", id }]);
     this.world.dispatch({ kind: "teardown", framework: id });
     this.removed(id, "the framework was torn down");
-  }
-
-  /** Removes the external framework that had this id before it was built in. */
-  private async removeDisplaced(id: string): Promise<void> {
-    const { kernel, writer } = this.world;
-    const tasks = [...kernel.tasks()].filter(
-      ({ spec }) => spec.framework === id && this.world.builtIn(id)?.disowns?.(spec) === true,
-    );
-    if (writer.desired.frameworks?.[id]) await writer.commit([{ kind: "delete-framework", id }]);
-    else if (tasks.length === 0) throw unknownFramework(kernel, id);
-    for (const { spec } of tasks) {
-      const call = { kind: "kill", taskId: spec.id, reason: "framework-removed" } as const;
-      this.world.dispatch({ kind: "call", framework: id, call });
-    }
   }
 
   /** The kernel has removed the framework because it did not return in time. */
@@ -212,7 +195,7 @@ export class Schedulers {
     if (known?.builtIn === true)
       throw new ControlError(
         "conflict",
-        `framework '${id}' is built in: no other scheduler can subscribe for it${displacedAdvice(id, this.world.builtIn(id))}`,
+        `framework '${id}' is built in: no other scheduler can subscribe for it`,
       );
     const owner = (known?.info ?? writer.desired.frameworks?.[id]?.info)?.principal;
     if (owner !== undefined && owner !== info.principal)
@@ -288,10 +271,4 @@ function comparable(info: FrameworkInfo): unknown {
   const { hostname, webuiUrl, labels } = info;
   const people = [hostname, webuiUrl, Object.entries(labels).sort()];
   return [name, user, principal, roles, [...capabilities].sort(), failoverTimeoutMs, people];
-}
-
-/** The way out for a scheduler whose id a built-in framework has taken. */
-function displacedAdvice(id: string, builtIn: Framework | undefined): string {
-  if (!builtIn?.disowns) return "";
-  return `. Subscribe under another id. Tasks that your scheduler launched on version 0.1.0 run on until 'covey frameworks remove ${id}' ends them`;
 }

@@ -4,7 +4,7 @@ import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
 import type { PoolMember } from "../../model/sharing/room-want";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
-import type { TaskSpec, TaskStatus } from "../../model/task/task";
+import type { TaskSpec } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Deed } from "../../ports/control/watch";
@@ -128,7 +128,6 @@ export class Term {
       term,
       kernel: this.kernel,
       writer: this.writer,
-      builtIn: (id) => this.frameworks.get(id),
       dispatch: (event) => this.dispatch(event),
       kill: (framework, call) => this.kills.kill(framework, call),
       wallMs: () => world.clock.wallMs(),
@@ -392,14 +391,7 @@ export class Term {
     if (event.kind === "update") this.tellOfTask(event.spec);
     const framework = this.frameworks.get(id);
     if (!framework?.event) this.schedulers.deliver(id, event);
-    else if (event.kind === "update" && this.isDisowned(framework, event.spec))
-      this.applyCalls(id, acknowledgementOf(event.status));
     else this.loop.add(() => this.applyCalls(id, framework.event?.(event, this.now()) ?? []));
-  }
-
-  /** The kernel's answer about an unknown task has no labels to judge by, and must be delivered. */
-  private isDisowned(framework: Framework, task: TaskSpec): boolean {
-    return framework.disowns?.(task) === true && this.kernel.task(task.id) !== undefined;
   }
 
   /** The node's agent maintains its catalog entries from now on, even if the mesh never lost it. */
@@ -468,9 +460,4 @@ export class Term {
         ),
     });
   }
-}
-
-/** No scheduler acknowledges the status of a disowned task, and its agent would repeat it for ever. */
-function acknowledgementOf({ taskId, uuid }: TaskStatus): SchedulerCall[] {
-  return uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
 }

@@ -30,7 +30,7 @@ interface Flags<T> {
   readonly internal?: true;
   /** The number of the field in messages between master and agents. Never changed, never reused. */
   readonly wire?: number;
-  /** The first version that knows the field; without it, 0.1.0. See `contract/since.ts`. */
+  /** The first version that knows the field; without it, all supported ones do. See `contract/since.ts`. */
   readonly since?: string;
   /**
    * Why an older agent can work without the field. If this is missing, older agents must be

@@ -53,7 +53,6 @@ export const askedFields = {
   headers: map({
     optional: true,
     wire: 13,
-    since: "0.2.0",
     keys: headerPatterns.name,
     of: text({ pattern: headerPatterns.value }),
     max: headerLimits.entries,
@@ -160,8 +159,6 @@ export const checkFields = {
     internal: true,
     optional: true,
     wire: 12,
-    since: "0.2.0",
-    withoutIt: "it is checked sooner, within its grace",
     min: 0,
     max: 3_600_000,
   }),

@@ -118,7 +118,6 @@ const accessFields = {
     optional: true,
     unless: "",
     wire: 1,
-    since: "0.2.0",
     pattern: secretPatterns.owner,
     says: "A user of the image, by name or number. Default: the container's user.",
   }),
@@ -126,7 +125,6 @@ const accessFields = {
     optional: true,
     unless: "",
     wire: 2,
-    since: "0.2.0",
     pattern: secretPatterns.mode,
     says: "Octal. Default: `444` if the files belong to root, which often starts a server of another user; otherwise `400`.",
   }),
@@ -144,14 +142,12 @@ const common = {
   secretAccess: object({
     optional: true,
     wire: 6,
-    since: "0.2.0",
     fields: accessFields,
     says: "Who owns the files of `secrets`, and who in the container may read them. Other containers never can.",
   }),
   secretEnv: list({
     optional: true,
     wire: 8,
-    since: "0.3.0",
     of: text({ pattern: containerPatterns.envName }),
     max: limits.secrets,
     says: "Names of `secrets` that also become environment variables. Docker keeps those on the node's disk, and `docker inspect` shows them.",
@@ -166,7 +162,6 @@ const common = {
   files: list({
     optional: true,
     wire: 7,
-    since: "0.3.0",
     of: object({ fields: fileFields }),
     max: limits.files,
     says: "Text files in the container, such as its configuration or a script. A changed file replaces the instances.",
@@ -227,8 +222,6 @@ export const provisionFields = {
     optional: true,
     wire: 5,
     words: ["open", "home"],
-    since: "0.2.0",
-    withoutIt: "the task has what that agent gives",
   }),
 } as const;
 

@@ -30,7 +30,6 @@ export const mountFields = {
   member: whole({ wire: 5, internal: true, optional: true, min: 0, max: membersMax }),
   subpath: text({
     wire: 6,
-    since: "0.4.0",
     optional: true,
     pattern: {
       regex: /^(?!\/|([^\0]*\/)?\.\.(\/|$))[^\0\n]{1,1024}$/,
@@ -40,7 +39,6 @@ export const mountFields = {
   }),
   copyFromImage: flag({
     wire: 7,
-    since: "0.4.0",
     optional: true,
     unless: false,
     says: "An empty volume or subpath first gets the image's files at `target`, with their owners and modes.",

@@ -5,9 +5,6 @@ import { volumeFields, volumeForms } from "./volume";
 
 export const count = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const maybe = flag({ optional: true, unless: false });
-const newer = { optional: true, since: "0.3.0" } as const;
-const newest = { optional: true, since: "0.4.0" } as const;
-const of050 = { optional: true, since: "0.5.0" } as const;
 const many = { default: [], max: Infinity } as const;
 
 /** A node that has a record of a copy on a shared storage. */
@@ -29,10 +26,10 @@ const copyFields = {
   /** On a shared storage: the node that takes its snapshots and sends its data. It may change. */
   node: text({}),
   sizeMiB: count,
-  storage: text(newer),
+  storage: text({ optional: true }),
   /** The storage's own name for the data. */
-  handle: text(newer),
-  mounts: list({ ...newer, max: Infinity, of: object({ fields: mountFields }) }),
+  handle: text({ optional: true }),
+  mounts: list({ optional: true, max: Infinity, of: object({ fields: mountFields }) }),
   /**
    * The node chose it when it made the copy, so a copy that is made again, empty, has another.
    * undefined: the copy is not made yet.
@@ -45,7 +42,7 @@ const copyFields = {
    * Its node does not have it. erased: the node was reinstalled. hidden: the same installation has had
    * it, so its disk may only be unmounted.
    */
-  missing: choice({ ...newest, words: ["erased", "hidden"], withoutIt: "it reserves its size" }),
+  missing: choice({ optional: true, words: ["erased", "hidden"] }),
   /** Oldest first. */
   snapshots: list({ ...many, of: object({ fields: { id: text({}), atMs: count, taken: maybe } }) }),
 } as const;
@@ -83,13 +80,13 @@ const oldFields = {
   sealed: maybe,
   discard: maybe,
   /** Copies that members had at the same time share a group, and come back together. */
-  group: text({ ...newer, withoutIt: "members come back one by one" }),
+  group: text({ optional: true }),
   /** The volume's `restoreId` while this copy was in use, if it has changed since. Empty: it had none. */
-  restoreId: text({ ...newer, withoutIt: "the copy comes back as if it was never restored" }),
+  restoreId: text({ optional: true }),
   /** A node brought it along after the volume had started with other data. */
-  foreign: flag({ ...newer, unless: false, withoutIt: "it is an ordinary old copy" }),
+  foreign: flag({ optional: true, unless: false }),
   /** It is discarded after the volume's `deleteAfterMs`. */
-  doomed: flag({ ...newer, unless: false, withoutIt: "the copy is kept" }),
+  doomed: flag({ optional: true, unless: false }),
 } as const;
 
 const restoreFields = {
@@ -98,11 +95,11 @@ const restoreFields = {
   /** Names the job's runs. */
   key: text({}),
   /** In place of `backup`: the log is replayed up to this time. */
-  time: text(of050),
+  time: text({ optional: true }),
   /** The copy is filled, and this check runs on it. `system`: the service's. `own`: the drill's. */
-  check: choice({ ...of050, words: ["system", "own"] }),
+  check: choice({ optional: true, words: ["system", "own"] }),
   /** Calendar time. */
-  beganMs: whole({ ...count, ...of050, withoutIt: "nobody learns how long the restore took" }),
+  beganMs: whole({ ...count, optional: true }),
 } as const;
 
 const restoredFields = {
@@ -130,9 +127,9 @@ const stagedFields = {
   ...restoreFields,
   copy: object({ fields: copyFields }),
   /** An import fills the copy while it is made, and there is no job. */
-  imported: flag({ ...newest, unless: false }),
+  imported: flag({ optional: true, unless: false }),
   /** The copy is discarded after its checks, and gives way to any other work on the volume. */
-  drill: flag({ ...of050, unless: false }),
+  drill: flag({ optional: true, unless: false }),
   /** The tasks of the job that were given the copy. */
   claims: list({ ...many, of: object({ fields: claimFields }) }),
 } as const;
@@ -145,24 +142,24 @@ const memberFields = {
   /** The job that fills a fresh copy before any other task gets it. */
   restore: object({ optional: true, fields: restoreFields }),
   /** The image whose layer is the archive of `fillFrom`. It counts only while `isUnused` holds. */
-  filling: text(newest),
+  filling: text({ optional: true }),
   /** Member 0: a job fills another copy, while the tasks go on with the present one. */
-  staged: object({ ...newer, fields: stagedFields }),
+  staged: object({ optional: true, fields: stagedFields }),
   /** Member 0: names the last restore of the volume's present data. Instances see it. */
-  restoreId: text({ ...newer, withoutIt: "instances do not learn of the restore" }),
+  restoreId: text({ optional: true }),
   /** Member 0: the last restore or drill that has worked. */
-  restored: object({ ...of050, fields: restoredFields, withoutIt: "no status shows it" }),
+  restored: object({ optional: true, fields: restoredFields }),
   /** Member 0. */
-  drills: object({ ...of050, fields: drillsFields, withoutIt: "no status shows them" }),
+  drills: object({ optional: true, fields: drillsFields }),
   /** Member 0: restored data begins a new log, which no restore reaches before its first backup. */
-  owesBackup: flag({ ...of050, unless: false }),
+  owesBackup: flag({ optional: true, unless: false }),
   /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
-  leads: flag({ ...newer, unless: false }),
+  leads: flag({ optional: true, unless: false }),
   copy: object({ optional: true, fields: copyFields }),
   /** Its node is unavailable for too long, and the others can spare it: its instance may go to another node. */
-  replaceable: flag({ ...newest, unless: false, withoutIt: "the member is given up at once" }),
+  replaceable: flag({ optional: true, unless: false }),
   /** The empty copy on that other node. It takes the place of `copy` once it is made. */
-  successor: object({ ...newest, fields: copyFields }),
+  successor: object({ optional: true, fields: copyFields }),
   claims: list({ ...many, of: object({ fields: claimFields }) }),
   move: object({ optional: true, fields: moveFields }),
   /** Earlier copies. None of them is mounted unless an operator brings it back. */
@@ -178,7 +175,7 @@ export const recordFields = {
   /** Tells its data from that of an earlier volume with the same name. */
   uid: text({}),
   /** Its names before it was renamed. Backups and copies on nodes may still bear them. */
-  formerNames: list({ ...newer, max: Infinity, of: text({}) }),
+  formerNames: list({ optional: true, max: Infinity, of: text({}) }),
   /** Nobody declares it any more. */
   removed: choice({ optional: true, words: volumeFields.onDestroy.words }),
   /** By member. Members beyond `members` keep their data. */

@@ -27,7 +27,7 @@ interface ClusterWorld {
   readonly clock: Clock;
   readonly ask: HistoryExchange;
   /** The nodes that can answer the call, this one included. */
-  readonly nodes: (call: HistoryCall) => readonly string[];
+  readonly nodes: () => readonly string[];
 }
 
 const ranges = {
@@ -88,7 +88,7 @@ export class ClusterHistory implements History {
   }
 
   async recentCounts(wanted: readonly string[]): Promise<RecentCounts[]> {
-    const nodes = this.world.nodes("recentRequests").filter((node) => wanted.includes(node));
+    const nodes = this.world.nodes().filter((node) => wanted.includes(node));
     const { answers } = await this.askAll("recentRequests", {}, answerMs, nodes);
     return answers.flatMap(({ counts }) => counts);
   }
@@ -97,7 +97,7 @@ export class ClusterHistory implements History {
     call: Call,
     request: HistoryCalls[Call][0],
     limitMs = answerMs,
-    nodes = this.world.nodes(call),
+    nodes = this.world.nodes(),
   ): Promise<{ answers: HistoryCalls[Call][1][]; silent: string[] }> {
     const { clock, ask } = this.world;
     const turns = new Semaphore(askedAtOnce);

@@ -187,15 +187,12 @@ it("keeps a week and no more, but the last lines of a quiet instance stay", asyn
   expect(bench.n2.shelves.usage.files.size).toBe(2 * 8);
 }, 120_000);
 
-it("sends nothing to an older agent, and names a node that does not answer", async () => {
+it("names a node that does not answer", async () => {
   await bench.minutes(0);
-  bench.n2.version = "0.2.0";
-  bench.n2.calls.length = 0;
   await crash("web.v1.a", "cause");
   await bench.minutes(10);
   bench.n1.isMute = true;
   expect(await bench.history.ended("web")).toMatchObject({ instances: [{}], silent: ["n1"] });
-  expect(bench.n2.calls).toEqual([]);
 });
 
 it("has all on two nodes again after any faults, so that any one may die", () => {

@@ -1,6 +1,5 @@
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/mesh/member";
-import { isOlder } from "../../model/node/version-order";
 import type { RequestReport } from "../../model/requests";
 import { serviceOf } from "../../model/task/output-copies";
 import { isTerminal, type TaskRecord } from "../../model/task/task";
@@ -55,11 +54,6 @@ interface Rows {
   readonly writer: RowWriter;
 }
 
-/** The version that first answered a call. */
-function firstVersionOf(call: HistoryCall): string {
-  return call === "keepRequests" || call === "recentRequests" ? "0.5.0" : "0.3.0";
-}
-
 /** Room for about 300 services on one node, and for the requests to 500. */
 const dayBytes = { usage: 4 * 1024 ** 2, requests: 16 * 1024 ** 2 } as const;
 const stopWithinMs = 2000;
@@ -105,18 +99,15 @@ export class NodeHistory {
     const { self, clock, shelves } = world;
     const ask: HistoryExchange = (node, call, request) =>
       (node === self ? this.answer : world.ask)(node, call, request);
-    const neighboursFor = (call: HistoryCall): Neighbours => {
-      const next = (): string | undefined => {
-        const others = this.others(call).sort();
-        return others.find((name) => name > self) ?? others[0];
-      };
-      return { self, ask, next };
+    const next = (): string | undefined => {
+      const others = this.others().sort();
+      return others.find((name) => name > self) ?? others[0];
     };
+    const neighbours: Neighbours = { self, ask, next };
     const rowsOf = (kind: keyof typeof dayBytes, call: "keepUsage" | "keepRequests"): Rows => {
       const keeper = new RowKeeper({ clock, shelf: shelves[kind], dayBytes: dayBytes[kind] });
-      return { keeper, writer: new RowWriter(keeper, neighboursFor(call), call) };
+      return { keeper, writer: new RowWriter(keeper, neighbours, call) };
     };
-    const neighbours = neighboursFor("keepOutput");
     this.output = new InstanceKeeper({ clock, shelf: shelves.output });
     this.copier = new InstanceCopier({ ...world, neighbours, keeper: this.output });
     this.usage = rowsOf("usage", "keepUsage");
@@ -136,7 +127,7 @@ export class NodeHistory {
     this.cluster = new ClusterHistory({
       clock,
       ask,
-      nodes: (call) => [self, ...this.others(call)],
+      nodes: () => [self, ...this.others()],
     });
   }
 
@@ -207,15 +198,12 @@ export class NodeHistory {
     run();
   }
 
-  /** The other living nodes that know the call. */
-  private others(call: HistoryCall): string[] {
+  /** The other living nodes. */
+  private others(): string[] {
     return this.world
       .members()
       .filter(({ status }) => status === "alive" || status === "suspect")
-      .filter(
-        ({ record }) =>
-          record.name !== this.world.self && !isOlder(record.version, firstVersionOf(call)),
-      )
+      .filter(({ record }) => record.name !== this.world.self)
       .map(({ record }) => record.name);
   }
 }

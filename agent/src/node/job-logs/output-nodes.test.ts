@@ -41,19 +41,14 @@ describe("the nodes that keep copies", () => {
     members.find(({ record }) => record.name === name)?.record.mesh.address ?? "";
 
   beforeEach(() => {
-    members = ["n1", "n2", "n3", "n4"].map((name) => newer(member(name)));
+    members = ["n1", "n2", "n3", "n4"].map((name) => member(name));
     copies = new Map();
     asked = [];
   });
 
-  function newer(one: Member, version = "0.2.0"): Member {
-    return { ...one, record: { ...one.record, version } };
-  }
-
-  it("leave out those that are gone, unknown, or too old to understand a piece", async () => {
-    members = [newer(member("n2"), "0.1.0"), newer(member("n3", "dead")), newer(member("n4"))];
+  it("leave out those that are gone or unknown", async () => {
+    members = [member("n3", "dead"), member("n4")];
     const keep = (node: string) => nodes().keeperOn(node).keep(piece);
-    await expect(keep("n2")).rejects.toThrow(/too old/);
     await expect(keep("n3")).rejects.toThrow(/n3 is dead/);
     await expect(keep("n9")).rejects.toThrow(/n9 is unknown/);
     expect(await keep("n4")).toEqual(upTo(0));

@@ -1,5 +1,4 @@
 import type { Member } from "../../model/mesh/member";
-import { isOlder } from "../../model/node/version-order";
 import { attemptNameOf } from "../../model/task/output-copies";
 import { type Clock, withinMs } from "../../ports/clock";
 import type { CopyKeeper, CopyState, OutputArchive } from "../../ports/output-copies";
@@ -14,8 +13,6 @@ interface NodesWorld {
   dial(node: string): CopyKeeper;
 }
 
-/** The version that first kept copies. */
-const firstVersion = "0.2.0";
 /** How many nodes are asked for a copy at a time. */
 const askedAtOnce = 8;
 /** A node that has just died must not make the reader give up. */
@@ -78,9 +75,7 @@ export class OutputNodes implements OutputArchive {
     if (node === this.world.self) return this.own;
     const member = this.world.members().find(({ record }) => record.name === node);
     if (!member || !canKeep(member))
-      throw new Error(
-        `node ${node} is ${member ? member.status : "unknown"}, or too old for copies`,
-      );
+      throw new Error(`node ${node} is ${member ? member.status : "unknown"}`);
     return this.world.dial(node);
   }
 }
@@ -94,8 +89,8 @@ interface Found {
   readonly state: CopyState;
 }
 
-function canKeep({ status, record }: Member): boolean {
-  return (status === "alive" || status === "suspect") && !isOlder(record.version, firstVersion);
+function canKeep({ status }: Member): boolean {
+  return status === "alive" || status === "suspect";
 }
 
 /** A complete copy, otherwise the one with the latest output. */

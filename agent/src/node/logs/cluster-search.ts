@@ -1,6 +1,5 @@
 import { errorMessage } from "../../model/error-message";
 import type { Member, MemberStatus } from "../../model/mesh/member";
-import { isOlder } from "../../model/node/version-order";
 import { Semaphore } from "../../model/semaphore";
 import { type Clock, withinMs } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
@@ -34,7 +33,6 @@ interface Cursor {
   readonly silent: readonly string[];
 }
 
-const firstVersion = "0.5.0";
 /** The command line waits 5 s for an answer. */
 const usualAnswerMs = 4000;
 const askedAtOnce = 64;
@@ -104,12 +102,11 @@ export class ClusterSearch implements LogSearch {
     const gaps: LogGap[] = [];
     const gone = new Set(this.absentees());
     for (const { record, status } of members()) {
-      const { name, version } = record;
+      const { name } = record;
       if (isGone(status)) gone.add(name);
       else gone.delete(name);
       if (name === self || isGone(status)) continue;
-      if (isOlder(version, firstVersion)) gaps.push(unsearched(name, "old"));
-      else if (silent.includes(name)) gaps.push(unsearched(name, "silent"));
+      if (silent.includes(name)) gaps.push(unsearched(name, "silent"));
       else nodes.push(name);
     }
     return { nodes, gaps: [...[...gone].map((name) => unsearched(name, "dead")), ...gaps] };

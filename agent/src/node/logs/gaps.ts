@@ -5,7 +5,6 @@ import { type Loss, ownerOf, type Period } from "./log-files";
 const ofNodes = {
   dead: "it is dead or has left, and only it keeps its logs",
   silent: "it did not answer; search again",
-  old: "its agent is older than 0.5.0 and keeps no logs; upgrade it",
 } as const;
 
 export function unsearched(node: string, cause: keyof typeof ofNodes): LogGap {

@@ -266,16 +266,12 @@ describe("searching", () => {
   });
 
   it("names the nodes that it could not search, and waits for a silent one once", async () => {
-    const old = member("old");
-    bench.members.push(member("mute"), member("gone", "dead"), {
-      ...old,
-      record: { ...old.record, version: "0.4.0" },
-    });
+    bench.members.push(member("mute"), member("gone", "dead"));
     const log = bench.n2.run(web);
     for (const text of ["a", "b", "c"]) log.write(text);
     expect(await bench.find({ limit: 1 })).toMatchObject({
       texts: ["a", "b", "c"],
-      gaps: [/gone .* dead/, /old .* upgrade/, /mute .* not answer/].map((one): unknown =>
+      gaps: [/gone .* dead/, /mute .* not answer/].map((one): unknown =>
         expect.stringMatching(one),
       ),
     });

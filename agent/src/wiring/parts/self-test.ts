@@ -20,7 +20,6 @@ import type { MemberRecord } from "../../model/mesh/member";
 import { selfTestAddressOf } from "../../model/node/cluster-network";
 import type { CallBackView, SelfTestView } from "../../model/node/self-test";
 import { selfTestName, selfTestTarget } from "../../model/node/self-test";
-import { isOlder } from "../../model/node/version-order";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Encryption } from "../../node/encryption/encryption";
 import { noFacts } from "../../node/links/facts";
@@ -42,7 +41,6 @@ import type { CoveyNode } from "../../runtime/node";
 import type { NodePart, PartContext } from "../part";
 import type { PlacedConfig } from "../settings";
 
-const firstVersion = "0.4.0";
 /** A supervisor kills an agent that takes 10 s to stop. */
 const cleansUpWithinMs = 4000;
 
@@ -169,8 +167,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     const able = this.node()
       .members()
       .filter(({ status, record }) => status === "alive" && !record.pausing)
-      .map(({ record }) => record)
-      .filter(({ version }) => !isOlder(version, firstVersion));
+      .map(({ record }) => record);
     return peersOf(this.config.node, able);
   }
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { Principal, PrincipalInput } from "@covey/agent/contract";
-import { ApiError, isMissing } from "../../client";
+import { isMissing } from "../../client";
 import type { CoveyClient } from "../../client";
 import { digestOf } from "../../connection";
 import { UNKNOWN, withProviderData } from "../../plugin";
@@ -8,7 +8,6 @@ import type { PlanRequest } from "../../plugin";
 import { plannedId } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { inputOf, modelOf } from "../defined/convert";
-import { isPassing } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { frameworkSchema, principalFields } from "./schema";
 import type { FrameworkModel, FrameworkPlan } from "./schema";
@@ -25,13 +24,7 @@ export const framework: DeclaredResource<Principal, FrameworkModel> = {
     const token = plan.token ?? randomBytes(32).toString("base64url");
     const principal = principalOf(plan, token);
     const sealedToken = seal(token, plan.cluster);
-    await send((client, call) =>
-      client.putPrincipal({ ...principal, sealedToken }, call).catch((error: unknown) => {
-        if (!(error instanceof ApiError) || isPassing(error)) throw error;
-        // A cluster with agents before 0.3.0 refuses the sealed token.
-        return client.putPrincipal(principal, call);
-      }),
-    );
+    await send((client, call) => client.putPrincipal({ ...principal, sealedToken }, call));
     return { ...plan, token };
   },
   refreshed: frameworkModel,

@@ -62,7 +62,7 @@ async function platformsOf(client: CoveyClient, { image, deadline }: Terms): Pro
   if (platforms.length > 0) return platforms.sort();
   throw new PluginError(
     `Image '${image.name}' could not be built`,
-    "No node has told its platform, which agents do from version 0.3.0 on. Upgrade the nodes first.",
+    "No node has told its platform. Check with 'covey nodes' that a node is attached, and deploy again.",
   );
 }
 

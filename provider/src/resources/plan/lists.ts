@@ -85,7 +85,7 @@ export function ownersIn(
     ));
 }
 
-/** A cluster with an agent before 0.5.0 keeps no owners, and a principal may lack the right to them. */
+/** A principal may lack the right to the owners. */
 export function ignoreRefusal(error: unknown): undefined {
   if (error instanceof ApiError && !isPassing(error)) return undefined;
   throw error;

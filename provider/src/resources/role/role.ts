@@ -1,4 +1,4 @@
-import { ApiError, isMissing, type RoleView } from "@covey/agent/contract";
+import { isMissing, type RoleView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { isUnknown, withProviderData } from "../../plugin";
 import type { OperationContext, Unknown } from "../../plugin";
@@ -43,7 +43,7 @@ export const roleResource = withProviderData<ProviderData>().resource({
 
 /**
  * The list leaves out the roles that the caller may not see, so only a question by name proves a
- * deletion. Agents before 0.5.0 have only the list.
+ * deletion.
  */
 async function findRole(client: CoveyClient, name: string): Promise<RoleView | undefined> {
   try {
@@ -51,8 +51,7 @@ async function findRole(client: CoveyClient, name: string): Promise<RoleView | u
     return found.stated ? found : undefined;
   } catch (error) {
     if (isMissing(error)) return undefined;
-    if (!(error instanceof ApiError) || error.problem.code !== "method-not-allowed") throw error;
-    return (await listed.all(client)).find((one) => one.name === name);
+    throw error;
   }
 }
 

@@ -15,7 +15,7 @@ export async function awaitsCompletion(access: NodeAccess): Promise<boolean> {
   try {
     return (await client.secrets()).stage === "restarted";
   } catch {
-    // An older agent does not know the question, and the next refresh asks a silent one again.
+    // The next refresh asks a silent one again.
     return false;
   } finally {
     client.close();

@@ -1,7 +1,7 @@
 /** The first half of a rotation, in the update of the cluster: all agents trust new secrets, then use them. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { SecretsStep, SecretsView } from "@covey/agent/contract";
-import { ApiError, UnreachableError } from "../../client";
+import { UnreachableError } from "../../client";
 import { fingerprint, issueNodeCertificate, makeAuthority } from "../../connection";
 import { PluginError, type ResourceContext } from "../../plugin";
 import { seedOf } from "../keys/access-key";
@@ -118,12 +118,6 @@ async function prepare(
 function withWayOut(error: unknown, key: JoinKey, journal: Journal): unknown {
   if (!(error instanceof PluginError)) return error;
   const { summary, detail, cause } = error;
-  if (cause instanceof ApiError && cause.problem.status === 404)
-    return new PluginError(
-      summary,
-      `An agent is older than version 0.3.0. Nothing has changed. To upgrade the agents first, ${setBack(key)}.`,
-      ["secrets_version"],
-    );
   if (!(cause instanceof UnreachableError)) return error;
   return new PluginError(
     summary,

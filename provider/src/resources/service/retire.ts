@@ -1,6 +1,6 @@
 /** A removed service runs on while something leads to it, unless a declared one needs its room. */
 import type { DryRunView, ServiceInput, ServiceView } from "@covey/agent/contract";
-import { ApiError, type CoveyClient, isMissing } from "../../client";
+import { ApiError, type CoveyClient } from "../../client";
 import type { OperationContext } from "../../plugin";
 import { type Declared, type Place, takeBack } from "../declared";
 import { type Deadline, pause } from "../waiting";
@@ -23,7 +23,7 @@ export async function retire(
   const retiring: Declared<ServiceView> = {
     ...service,
     async remove(client, name) {
-      users = await onceUnused(() => usersAfterRetiring(client, name), deadline);
+      ({ users } = await onceUnused(() => client.retireService(name), deadline));
     },
     tasks: (client, name, call) =>
       users.length > 0 ? Promise.resolve([]) : client.tasks(name, call),
@@ -66,19 +66,6 @@ export async function awaitsPredecessor(
 
 function isLeaving({ state }: { readonly state: string }): boolean {
   return ["TASK_RUNNING", "TASK_KILLING"].includes(state);
-}
-
-async function usersAfterRetiring(client: CoveyClient, name: string): Promise<readonly string[]> {
-  try {
-    return (await client.retireService(name)).users;
-  } catch (error) {
-    // An agent before 0.4.0 lacks the route.
-    const isUnknownRoute =
-      error instanceof ApiError && error.problem.code === "not-found" && !isMissing(error);
-    if (!isUnknownRoute) throw error;
-    await client.deleteService(name);
-    return [];
-  }
 }
 
 /**

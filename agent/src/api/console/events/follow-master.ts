@@ -71,11 +71,7 @@ async function readMaster(
   if (service !== undefined) url.searchParams.set("service", service);
   const headers = { authorization, [forwarded]: "1" };
   const { message } = await world.asker.ask(url, { headers, signal });
-  if (message.statusCode !== 200) {
-    const refusal = await refusalIn(message);
-    if (refusal.problem.code !== "not-found") throw refusal;
-    throw new Error(`the master at ${url.host} is too old to send events: upgrade its agent`);
-  }
+  if (message.statusCode !== 200) throw await refusalIn(message);
   following.problem(undefined);
   try {
     for await (const { name, json } of readEvents(message))

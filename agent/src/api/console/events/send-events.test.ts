@@ -88,14 +88,6 @@ test("the stream of a master that steps down follows its successor", async () =>
   expect(changes.tasks?.whole).toBe(true);
 });
 
-test("a master that is too old for events is named as the problem", async () => {
-  await agents.at("n1").restart({ hasConsole: false });
-  const { problem } = await (
-    await listen("n3")
-  ).first("cluster", (one) => one.problem !== undefined);
-  expect(problem).toContain("too old to send events");
-});
-
 test("a principal hears only of its roles, and anew when its rights change", async () => {
   const events = await listen("n3", "token-of-ann");
   const snapshot = await events.first("changes");

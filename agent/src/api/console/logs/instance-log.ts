@@ -3,7 +3,7 @@ import { backOffMs } from "../../../model/back-off";
 import type { LiveTask, LogLine } from "../../../contract/console";
 import { errorMessage } from "../../../model/error-message";
 import { refusalIn } from "../../http/ask-agent";
-import { ProblemError, refuse } from "../../http/problems";
+import { ProblemError } from "../../http/problems";
 import { readEvents } from "../event-stream";
 import type { StreamWorld } from "../events/follow-master";
 import type { LinesQuery } from "../../../contract/requests";
@@ -66,7 +66,7 @@ export class InstanceLog {
     const { authorization } = this.listener;
     const asked = { headers: { authorization }, signal: this.over.signal };
     const { message } = await this.world.asker.ask(url, asked);
-    if (message.statusCode !== 200) throw this.explained(await refusalIn(message));
+    if (message.statusCode !== 200) throw await refusalIn(message);
     this.become(undefined, false);
     // `since` includes the lines of that very millisecond, which were passed on already.
     const repeated = { ...this.last };
@@ -81,15 +81,6 @@ export class InstanceLog {
       // Told below, like a stream that ends without its `end`.
     }
     throw new Error(`the connection to ${this.task.node} broke`);
-  }
-
-  /** Only an unknown route is a 404 with a rule. */
-  private explained(refusal: ProblemError): ProblemError {
-    const { code, rule } = refusal.problem;
-    if (code !== "not-found" || rule === undefined) return refusal;
-    const { id, node } = this.task;
-    const detail = `the agent of ${node} is too old for merged logs: upgrade it, or use 'covey logs ${id}'`;
-    return refuse(404, "not-found", detail);
   }
 
   private async pass(lines: readonly LogLine[]): Promise<void> {

@@ -111,14 +111,6 @@ describe("the lines of a service", () => {
     expect([tasks.length, leftOut]).toEqual([mergeLimits.running, 3]);
   });
 
-  test("name a node whose agent is too old for them", async () => {
-    await agents.at("n2").restart({ hasConsole: false });
-    const { tasks } = await (
-      await listen()
-    ).events.first("sources", (one) => !!one.tasks[0]?.problem);
-    expect(tasks[0]?.problem).toContain("the agent of n2 is too old");
-  });
-
   test("need the right to read, and end with it, on the nodes too", async () => {
     expect(await clientAt("n3", "eve").ask("/v1/services/web/lines")).toMatchObject({
       status: 403,

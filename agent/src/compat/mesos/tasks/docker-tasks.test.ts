@@ -1,7 +1,7 @@
 /** Docker's parameters, networks and volumes, and the other fields that are translated. */
 import fc from "fast-check";
 import { dockerTask } from "../../../../test/benches/scheduler-bench";
-import { nameSchema, newestPart, serviceSchema } from "../../../contract/index";
+import { nameSchema, serviceSchema } from "../../../contract/index";
 import type { TaskSpec } from "../../../model/task/task";
 import { mesosContainerStatus } from "../../../model/task/task-names";
 import { decodeCall } from "../codec";
@@ -123,10 +123,6 @@ describe("the network", () => {
   ])("of %j and %j is %s, %s", (own, more, kind, name) => {
     const { network, container } = docker(own, more);
     expect([network, container?.network]).toEqual([kind, name]);
-  });
-
-  it("NONE is never sent to an agent that does not know it", () => {
-    expect(newestPart("services", docker({ network: "NONE" }))?.since).toBe("0.3.0");
   });
 
   it("none is refused for a service with a port, which Docker would drop", () => {

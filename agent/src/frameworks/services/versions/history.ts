@@ -93,10 +93,6 @@ export class History {
     return entries.map(({ spec: { provision: _provision, ...open } }) => open);
   }
 
-  async isEmpty(name: string): Promise<boolean> {
-    return (await this.entries(name)).length === 0;
-  }
-
   /** The service is no longer wanted. */
   forget(name: string): void {
     this.noted.delete(name);

@@ -6,7 +6,7 @@ import { SpecWriter } from "./spec-writer";
 describe("a fact that the master adds to a service", () => {
   let state: DesiredState;
   let specs: SpecWriter;
-  const mark = () => specs.add("web", (stored) => ({ ...stored, keepsHost: true }));
+  const mark = () => specs.add("web", (stored) => ({ ...stored, retired: true }));
 
   beforeEach(async () => {
     state = emptyDesiredState;
@@ -20,7 +20,7 @@ describe("a fact that the master adds to a service", () => {
 
   it("does not overwrite a change that is being written", async () => {
     await Promise.all([specs.put(serviceSpec("web", { image: "web:2" })), mark()]);
-    expect(state.services["web"]).toMatchObject({ image: "web:2", keepsHost: true });
+    expect(state.services["web"]).toMatchObject({ image: "web:2", retired: true });
   });
 
   it("does not bring back a service that is being deleted", async () => {

@@ -17,10 +17,10 @@ export class SpecWriter {
   constructor(private readonly host: Host) {}
 
   put(wanted: ServiceSpec): Promise<void> {
-    // A definition that a rollback brings back may be older than the marks, or have one that is gone.
-    const { keepsHost, retired } = this.host.desired().services[wanted.name] ?? {};
+    // A definition that a rollback brings back may be older than the mark, or have one that is gone.
+    const { retired } = this.host.desired().services[wanted.name] ?? {};
     const { retired: _former, ...rest } = wanted;
-    const spec = { ...rest, ...(keepsHost && { keepsHost }), ...(retired && { retired }) };
+    const spec = { ...rest, ...(retired && { retired }) };
     return this.write(spec.name, { kind: "put-service", spec });
   }
 

@@ -43,7 +43,6 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
   const {
     version: _version,
     imageBuild: _build,
-    keepsHost: _host,
     marathon: _app,
     retired: _retired,
     ...written
@@ -53,9 +52,9 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
 
 /** The next definition with the master's facts about the one before, as far as they still hold. */
 export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
-  const { imageBuild, keepsHost } = before;
+  const { imageBuild } = before;
   const isSameVersion = imageBuild && specVersion(before) === specVersion(next);
-  return { ...next, ...(keepsHost && { keepsHost }), ...(isSameVersion && { imageBuild }) };
+  return { ...next, ...(isSameVersion && { imageBuild }) };
 }
 
 /**

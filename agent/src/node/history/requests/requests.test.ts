@@ -20,7 +20,6 @@ let bench: HistoryBench;
 
 beforeEach(() => {
   bench = new HistoryBench();
-  for (const one of bench.all) one.version = "0.5.0";
 });
 
 const balancerOn = (node: Machine, id = "front.v1.a") =>
@@ -87,16 +86,12 @@ test("a load balancer is followed again after Docker has broken off", async () =
   expect(await total()).toBe(10);
 });
 
-test("a node's requests outlive it, and an older agent gets no call that it does not know", async () => {
+test("a node's requests outlive it", async () => {
   await bench.minutes(1);
-  bench.n2.version = "0.4.0";
-  bench.n2.calls.length = 0;
   await serve(60, balancerOn(bench.n1));
   await bench.minutes(6);
   bench.n1.kill();
   expect(await total()).toBe(60);
-  await bench.history.requests();
-  expect(bench.n2.calls.filter((call) => call.endsWith("Requests"))).toEqual([]);
 });
 
 test("a node whose load balancer has no figures runs no command in it, and stores nothing", async () => {

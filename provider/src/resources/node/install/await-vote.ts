@@ -1,4 +1,3 @@
-import { isMissing } from "../../../client";
 import type { NodeTiming } from "../../provider-data";
 import { areSettled } from "../../settled-voters";
 import { pause } from "../../waiting";
@@ -37,9 +36,8 @@ export async function awaitVote(options: AwaitVoteOptions): Promise<Unsettled | 
         const known = nodes.map(({ name }) => name);
         if (isVoter && areSettled(view, known)) return undefined;
         waits = view.doing ?? waits;
-      } catch (error) {
-        // Agents of earlier versions cannot change voters.
-        if (isMissing(error)) return undefined;
+      } catch {
+        // The master may be changing, so the next round asks again.
       }
       await pause(timing.pollMs, deadline);
     }
