@@ -57,6 +57,8 @@ export function toJob(job: ChronosJob, { nowMs, commandImage }: Place): MadeJob 
     constraints: job.constraints.map(constraintOf),
     retries: job.retries,
     retryDelayMs,
+    // As Mesos' executor.
+    killGraceMs: 3000,
     ...(job.maxCompletionTime > 0 && { timeoutMs: job.maxCompletionTime * 1000 }),
     overlap: job.concurrent ? "allow" : "skip",
     ...lateness(job),
