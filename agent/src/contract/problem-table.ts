@@ -280,8 +280,7 @@ const rows = {
       alert: { sameAs: "failing" },
     },
     "requests-fail": {
-      meaning:
-        "Its requests keep failing with status 500 or above at a load balancer with `errorAlert`.",
+      meaning: "Its requests keep failing with status 500 or above at a load balancer.",
       remedy:
         "Run the commands in the message. `covey rollback NAME` goes back to the version before.",
       page: "reference/requests",
@@ -361,7 +360,7 @@ const rows = {
       meaning:
         "The service has `domains`, but no load balancer serves them, or another service has one of them too.",
       remedy:
-        "Deploy a load balancer with `servesDomains: true`, or deploy one of the two services without the domain.",
+        'Add `cluster.addLoadBalancer("front")` to the program, or deploy one of the two services without the domain.',
       page: "guides/domains",
       alert: { ofLostNode: "never" },
     },

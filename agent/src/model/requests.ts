@@ -70,6 +70,10 @@ export function errorAlertOf(env: Readonly<Record<string, string>>): ErrorAlert 
   return enabled === false ? undefined : { percent, minErrors };
 }
 
+export function isBalancer(env: Readonly<Record<string, string>>): boolean {
+  return balancerAttributesVariable in env;
+}
+
 /**
  * How long an instance that stops may take to finish the requests of this load balancer. undefined:
  * the service or task with this environment is no load balancer.

@@ -21,6 +21,7 @@ import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
 import type { Resolver } from "../ports/resolver";
 import type { Store } from "../ports/store";
+import type { WatchRequests } from "../ports/task-requests";
 import type { TaskVolumes } from "../ports/volumes";
 import type { MemberAnswer, MemberQuestion } from "../model/task/stop";
 import type { TaskRecord } from "../model/task/task";
@@ -55,6 +56,7 @@ export interface NodeWorld {
   readonly volumes?: TaskVolumes;
   readonly firewall?: TaskFirewall | undefined;
   readonly addresses?: TaskAddresses | undefined;
+  readonly watchRequests?: WatchRequests | undefined;
   readonly frameworks: BeginFrameworks;
   readonly readAhead: ReadAhead;
   readonly gate: AgentGate;

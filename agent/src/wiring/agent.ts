@@ -30,6 +30,7 @@ import type { Log, RootLog } from "../ports/log";
 import { CoveyNode, type NodeWorld } from "../runtime/node";
 import { alertsOf } from "./alerts";
 import { firewallPart } from "./parts/firewall";
+import { requestWatch } from "./parts/routes";
 import { partsOf, type Parts } from "./parts/index";
 import type { PartContext } from "./part";
 import { Peers } from "./peers";
@@ -144,16 +145,15 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   return { stop: () => node.stop().then(() => close(false)) };
 }
 
-function worldOf(
-  { config, log, disk, store, node }: PartContext,
-  parts: Parts,
-): Omit<NodeWorld, "transport" | "gate"> {
+function worldOf(context: PartContext, parts: Parts): Omit<NodeWorld, "transport" | "gate"> {
+  const { config, log, disk, store, node } = context;
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;
   const alerts = alertsOf(config.cluster, () => node().control(), log);
   return {
     ...parts.world,
     firewall: { beforeStart: parts.all.beforeTaskStarts },
+    watchRequests: requestWatch(context),
     clock: systemClock,
     log,
     disk,

@@ -3,6 +3,7 @@ import type { TaskSpec, TaskStatus } from "../../src/model/task/task";
 import type { AgentMessage } from "../../src/ports/master-link";
 import type { TaskAddresses } from "../../src/ports/network";
 import { Worker } from "../../src/node/worker/worker";
+import type { WatchRequests } from "../../src/ports/task-requests";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryContainers } from "../fakes/memory-containers";
 import { MemoryDisk } from "../fakes/memory-disk";
@@ -10,7 +11,7 @@ import { ScriptedProber } from "../fakes/scripted-prober";
 import { VirtualClock } from "../fakes/virtual-clock";
 import { silentLog } from "../fakes/silent-log";
 
-const benchNode = { node: "n1", address: "10.0.0.1" } as const;
+export const benchNode = { node: "n1", address: "10.0.0.1" } as const;
 
 export class WorkerBench {
   readonly clock = new VirtualClock();
@@ -24,6 +25,8 @@ export class WorkerBench {
   acknowledging = true;
   /** Set it before `restart`. */
   addresses: TaskAddresses | undefined;
+  /** Set it before `restart`. */
+  watchRequests: WatchRequests | undefined;
   worker: Worker;
   private term = 1;
   private drawn = 0;
@@ -61,8 +64,8 @@ export class WorkerBench {
     this.worker.obey({ kind: "launch", term: this.term, spec });
   }
 
-  kill(taskId: string, reason = "scaled down"): void {
-    this.worker.obey({ kind: "kill", term: this.term, taskId, reason });
+  kill(taskId: string, reason = "scaled down", graceMs?: number): void {
+    this.worker.obey({ kind: "kill", term: this.term, taskId, reason, graceMs });
   }
 
   acknowledge(status: TaskStatus): void {
@@ -107,6 +110,7 @@ export class WorkerBench {
         random,
         log: this.log,
         addresses: this.addresses,
+        watchRequests: this.watchRequests,
       },
       { ...benchNode, removeAfterMs: this.removeAfterMs, drainMs: this.drainMs },
     );

@@ -1,5 +1,5 @@
 import { routeNames } from "../../src/model/routes";
-import type { BalancerLine } from "../../src/ports/balancer";
+import type { BalancerLine, BalancerStream } from "../../src/ports/balancer";
 
 type Answer = (words: readonly string[], payload: string) => string;
 
@@ -14,6 +14,7 @@ export class MemoryHaproxy implements BalancerLine {
   /** HAProxy does not remove the certificates that match, as it does not its default one. */
   keeps = /^$/;
   hasStarted = false;
+  readonly open = new Set<BalancerStream>();
   /** Whether each is enabled, by `BACKEND/NAME`. */
   readonly servers = new Map<string, boolean>();
   readonly hosts = new Map<string, string>();
@@ -56,6 +57,10 @@ export class MemoryHaproxy implements BalancerLine {
 
   ask(commands: readonly string[]): Promise<string[] | undefined> {
     return Promise.resolve(this.hasStarted ? commands.map((one) => this.answer(one)) : undefined);
+  }
+
+  streams(): Promise<BalancerStream[]> {
+    return Promise.resolve([...this.open]);
   }
 
   private answer(command: string): string {

@@ -22,6 +22,8 @@ export interface NodeTiming {
    */
   readonly missingVotersMs: number;
   readonly drainMs: number;
+  /** After a drain, a task may still finish its open requests, for a load balancer's usual time-out. */
+  readonly stopMs: number;
   /** How long a drain waits for a master if there is none. */
   readonly noMasterMs: number;
   /**
@@ -44,6 +46,7 @@ export const defaultNodeTiming: NodeTiming = {
   pollMs: 200,
   missingVotersMs: 20_000,
   drainMs: 30_000,
+  stopMs: 70_000,
   noMasterMs: 3_000,
   forgetMs: 8_000,
   leaveMs: 20_000,

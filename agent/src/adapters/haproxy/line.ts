@@ -2,8 +2,9 @@
  * Reaches HAProxy through a command in its container. An agent may run in a container or without
  * root, and can then not open the socket itself.
  */
+import { balancerSockets } from "../../model/requests";
 import { routeNames } from "../../model/routes";
-import type { BalancerLine, OpenBalancerLine } from "../../ports/balancer";
+import type { BalancerLine, BalancerStream, OpenBalancerLine } from "../../ports/balancer";
 import type { ExecSession, TaskExec } from "../../ports/task-exec";
 import scripts from "./generated.json";
 
@@ -30,6 +31,15 @@ class Line implements BalancerLine {
 
   async ask(commands: readonly string[]): Promise<string[] | undefined> {
     return (await this.request("ask", commands.join("\0")))?.split("\0");
+  }
+
+  async streams(): Promise<BalancerStream[]> {
+    const lines = ((await this.request("streams", "")) ?? "").split("\n").filter(Boolean);
+    return lines.map((line) => {
+      const [server = "", mode, status, niceness, age] = line.split(" ");
+      const numbers = { status: Number(status), niceness: Number(niceness) };
+      return { server, isHttp: mode === "http", ...numbers, isSlow: age !== "0s" };
+    });
   }
 
   async seed(files: Readonly<Record<string, string>>): Promise<void> {
@@ -59,7 +69,8 @@ class Line implements BalancerLine {
   }
 
   private async start(): Promise<Relay> {
-    const command = ["sh", "-c", scripts.relay, "relay", routeNames.folder];
+    const { admin, master } = balancerSockets;
+    const command = ["sh", "-c", scripts.relay, "relay", routeNames.folder, admin, master];
     const request = { command, tty: false, stdin: true };
     const session = await this.exec.start(this.taskId, request, this.over.signal);
     return { session, answers: answersIn(session.output) };

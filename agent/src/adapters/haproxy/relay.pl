@@ -1,10 +1,10 @@
-# Runs in a load balancer's container, and does what the agent writes to its input. Argument: the
-# folder of the routes. A request is "ask LENGTH" or "seed LENGTH", a line end and so many bytes. An
-# answer is its length, a line end and its bytes; the length -1 says that HAProxy does not listen.
-# A zero byte separates the texts in both.
+# Runs in a load balancer's container, and does what the agent writes to its input. Arguments: the
+# folder of the routes, HAProxy's socket, and its master's. A request is "ask", "streams" or "seed", a
+# length, a line end and so many bytes. An answer is its length, a line end and its bytes; the length
+# -1 says that HAProxy does not listen. A zero byte separates the texts in both.
 use strict;
 use IO::Socket::UNIX;
-my $folder = $ARGV[0];
+my ($folder, $admin, $master) = @ARGV;
 $| = 1;
 $SIG{PIPE} = "IGNORE";
 umask 077;
@@ -12,12 +12,31 @@ umask 077;
 sub ask {
   my @answers;
   for my $command (@_) {
-    my $socket = IO::Socket::UNIX->new(Peer => "$folder.sock") or return undef;
+    my $socket = IO::Socket::UNIX->new(Peer => $admin) or return undef;
     print $socket "$command\n";
     $socket->flush;
     push @answers, join "", <$socket>;
   }
   return join "\0", @answers;
+}
+
+# One line for each stream. Only this list has the address of a server that has left DNS: the
+# statistics forget it, or show the next server in its slot. The list has megabytes, so it stays here.
+sub streams {
+  my $socket = IO::Socket::UNIX->new(Peer => $master) or return undef;
+  print $socket "\@1 show sess all\n";
+  $socket->flush;
+  shutdown $socket, 1;
+  local $/ = "\n0x";
+  my $lines = "";
+  while (my $stream = <$socket>) {
+    my ($server) = $stream =~ /^  server=.* addr=(\S+)/m or next;
+    my ($mode) = $stream =~ /^  backend=.* mode=(\w+)/m;
+    my ($status) = $stream =~ /^  txn=.* status=(-?\d+)/m;
+    my ($niceness, $age) = $stream =~ /^  task=.* nice=(-?\d+) .* age=(\w+)/m;
+    $lines .= join(" ", $server, $mode, $status // -1, $niceness, $age) . "\n";
+  }
+  return $lines;
 }
 
 # The files come as names and texts. A rename shows all of them at once.
@@ -40,6 +59,6 @@ while (my $head = <STDIN>) {
   my ($verb, $length) = split " ", $head;
   read(STDIN, my $body, $length) == $length or exit 1;
   my @texts = split /\0/, $body, -1;
-  my $answer = $verb eq "seed" ? seed(@texts) : ask(@texts);
+  my $answer = $verb eq "seed" ? seed(@texts) : $verb eq "streams" ? streams() : ask(@texts);
   print defined $answer ? length($answer) . "\n$answer" : "-1\n";
 }

@@ -1,2 +1,2 @@
 # shellcheck shell=sh
-exec perl -e "$(cat ./relay.pl)" "$1"
+exec perl -e "$(cat ./relay.pl)" "$@"

@@ -33,3 +33,8 @@ export function explained(error: ServiceError, address: string, deadlineMs?: num
   else error.message = `the call to ${agent} failed: ${plainDetails(error.details)}`;
   return error;
 }
+
+/** The other agent is too old for the call. */
+export function isUnknownCall(error: unknown): boolean {
+  return (error as Partial<ServiceError> | undefined)?.code === status.UNIMPLEMENTED;
+}

@@ -1,6 +1,7 @@
 import { DomainsBench } from "../../../test/benches/domains-bench";
 import { serviceSpec } from "../../../test/samples/specs";
-import { domainsMost } from "../../model/routes";
+import { balancerAttributesVariable } from "../../model/node/firewall";
+import { domainsMost, routeNames } from "../../model/routes";
 import { serviceProblems } from "../services/views/problems";
 import { ownersFramework } from "../owners/owners";
 
@@ -23,14 +24,42 @@ async function own(service: string, stack: string): Promise<void> {
 
 it("says that no load balancer serves a domain, until one does", async () => {
   await site.put("shop", { domains: [shop] });
-  expect(problemsOf("shop")).toEqual([
-    expect.stringContaining("deploy one with 'servesDomains: true'"),
-  ]);
+  expect(problemsOf("shop")).toEqual([expect.stringContaining('cluster.addLoadBalancer("front")')]);
   await site.addBalancer();
   expect(problemsOf("shop")).toEqual([]);
   expect(view("shop")).toMatchObject({
     routes: { isServed: true },
     certificate: { delivered: true },
+  });
+});
+
+describe("an instance that stops", () => {
+  const ask = (servers = [site.bench.addressOf("shop", "main")]) =>
+    site.commands.balancers({ service: "shop", servers });
+
+  beforeEach(async () => {
+    await site.put("shop", { domains: [shop], instances: 1, exclusive: true });
+    const env = { [routeNames.variable]: "check", [balancerAttributesVariable]: "{}" };
+    await site.addBalancer({ instances: 1, env });
+  });
+
+  it("hears of the load balancers' nodes, also from a new master and after their removal", async () => {
+    await site.changeMaster();
+    await site.bench.pass(30_000);
+    site.cluster.agent("n3").deaf = true;
+    await site.remove("front");
+    expect(ask().nodes).toEqual(["n3"]);
+    await site.cluster.end(site.cluster.tasks().find((id) => id.startsWith("front."))!);
+    expect(ask().nodes).toEqual([]);
+  });
+
+  it("keeps its domain while it is the last one and its agent has not begun", async () => {
+    for (const agent of site.cluster.agents.values()) agent.deaf = true;
+    await site.put("shop", { domains: [shop], instances: 1, exclusive: true, image: "shop:2" });
+    expect([ask().isLast, ask(["10.9.9.9:1"]).isLast]).toEqual([true, false]);
+    expect(servicesAt(shop)).toEqual(["shop"]);
+    await site.remove("shop");
+    expect([ask().isLast, servicesAt(shop)]).toEqual([false, undefined]);
   });
 });
 

@@ -5,7 +5,9 @@ import type { OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import { fingerprint } from "../../model/fingerprint";
+import type { StopAnswer, StopQuestion } from "../../model/open-requests";
 import { everyRole } from "../../model/principal";
+import { isBalancer } from "../../model/requests";
 import type { RouteAnswer, RouteQuestion, RouteTable } from "../../model/routes";
 import { routeWaitMs } from "../../model/routes";
 import type { ServiceSpec } from "../../model/service";
@@ -26,6 +28,8 @@ const partialAgainMs = 250;
 export interface DomainsCommands {
   /** Resolves when there is a table that the node lacks, or after a while. Throws ControlError. */
   routes(node: string, question: RouteQuestion): Promise<RouteAnswer>;
+  /** Tells the node of an instance that stops which nodes may have requests open to it. */
+  balancers(question: StopQuestion): StopAnswer;
   domains(): DomainView[];
   problems(): RaisedProblem[];
 }
@@ -34,6 +38,7 @@ export const domainsFramework: BuiltInFramework<DomainsCommands> = {
   name: "domains",
   rules: {
     routes: { right: "operate", role: everyRole, doing: () => "read the keys of domains" },
+    balancers: { right: "read", role: "services", doing: () => "see load balancers" },
     domains: { right: "read", role: "services", doing: () => "see domains" },
     problems: { right: "read", role: "services", doing: () => "see domains", unseen: () => [] },
   },
@@ -73,6 +78,7 @@ interface Known {
 export class DomainsFramework implements Framework<DomainsCommands> {
   readonly commands: DomainsCommands = {
     routes: (...asked) => this.answer(...asked),
+    balancers: (question) => this.balancersFor(question),
     domains: () => this.list(),
     problems: () => this.problems(),
   };
@@ -81,6 +87,8 @@ export class DomainsFramework implements Framework<DomainsCommands> {
   private known: Known | undefined;
   /** The last question about each load balancer, by `BALANCER NODE`. */
   private readonly reports = new Map<string, Omit<RouteQuestion, "certificates">>();
+  /** The tasks of load balancers, also those that were replaced or removed and still have requests. */
+  private readonly balancerTasks = new Set<string>();
   private readonly waiting = new Set<() => void>();
   private willWake = false;
 
@@ -96,7 +104,8 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     return [];
   }
 
-  task({ labels }: TaskSpec): void {
+  task({ id, labels, env }: TaskSpec): void {
+    if (isBalancer(env)) this.balancerTasks.add(id);
     if (this.host.desired().services[workloadOf(labels)]?.domains) this.changed();
   }
 
@@ -123,6 +132,21 @@ export class DomainsFramework implements Framework<DomainsCommands> {
       );
     });
     return { isServed: isServed && problem === undefined, ...(problem && { problem }) };
+  }
+
+  private balancersFor({ service, servers }: StopQuestion): StopAnswer {
+    const { host, others } = this;
+    const nodes = new Set<string>();
+    for (const id of this.balancerTasks) {
+      const node = host.master?.task(id)?.node;
+      if (node === undefined) this.balancerTasks.delete(id);
+      else nodes.add(node);
+    }
+    if (host.recovering()) return { isLast: false };
+    const isDeclared = Object.hasOwn(host.desired().services, service);
+    const serving = isDeclared ? others.services.serversOf(service) : [];
+    const isLast = serving.length > 0 && serving.every((one) => servers.includes(one));
+    return { nodes: [...nodes], isLast };
   }
 
   private async answer(node: string, question: RouteQuestion): Promise<RouteAnswer> {
@@ -190,7 +214,7 @@ export class DomainsFramework implements Framework<DomainsCommands> {
   private problemOf(service: string, domain: string): string | undefined {
     const { offers, holders } = this.now();
     if (offers.size === 0)
-      return "no load balancer serves its domains: deploy one with 'servesDomains: true'";
+      return "no load balancer serves its domains: add 'cluster.addLoadBalancer(\"front\")' to the program";
     const all = holders.get(domain) ?? [];
     const other = all.includes(service) ? all.find((one) => one !== service) : undefined;
     return (

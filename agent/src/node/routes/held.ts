@@ -46,7 +46,7 @@ function pairsIn(text: string, line: RegExp): Map<string, string> {
 }
 
 /** The columns are those of "show servers state" in HAProxy's management guide. */
-function serversIn(text: string): HeldServer[] {
+export function serversIn(text: string): HeldServer[] {
   return text.split("\n").flatMap((line) => {
     const [, backend = "", , name = "", , , adminState] = line.split(" ");
     const service = serviceOfServer(name);

@@ -101,6 +101,14 @@ export function isSentRequests(task: Task, onNode: Iterable<Task>): boolean {
 }
 
 /**
+ * A task that has left DNS may only be busy with its requests. One that has failed for so long that
+ * it must be replaced will not answer them.
+ */
+export function mayHaveRequests(task: Task, onNode: Iterable<Task>): boolean {
+  return task.healthy === false ? task.status.reason !== "unhealthy" : isSentRequests(task, onNode);
+}
+
+/**
  * The arrival in DNS that a task must wait for before it leaves, if all its successors on this node
  * are new. When one answer swaps two instances at one address, HAProxy drops the old one a round
  * before it uses the new one.

@@ -3,8 +3,8 @@ import type { TaskReason, TaskSpec } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import { withinMs, sleep } from "../../ports/clock";
 import type { Clock } from "../../ports/clock";
-import { ContainerError } from "../../ports/containers";
-import type { Containers, ImageWant, Mount, PulledImage } from "../../ports/containers";
+import { ContainerError, imageWantOf } from "../../ports/containers";
+import type { Containers, Mount, PulledImage } from "../../ports/containers";
 import type { TaskFirewall } from "../../ports/firewall";
 import type { TaskAddresses } from "../../ports/network";
 import type { TaskVolumes } from "../../ports/volumes";
@@ -95,7 +95,7 @@ const executors: Executors = {
   },
   stop: async (step, task, world) => {
     await withinMs(world.clock, world.catalogPatienceMs, world.withdraw(task));
-    await drained(task, world);
+    await (task.drained ??= drained(task, world));
     await world.semaphores.stop.run(() => world.containers.stop(step.containerId, step.graceMs));
   },
   remove: (step, _task, { containers, semaphores }) =>
@@ -109,7 +109,7 @@ const executors: Executors = {
 async function makePresent(task: Task, { containers, ...world }: TaskWorld): Promise<void> {
   const told = (said: string): void => world.progress(task, said);
   const { image, provision } = task.spec;
-  const id = await containers.ensureImage(wanted(task.spec), told);
+  const id = await containers.ensureImage(imageWantOf(task.spec), told);
   if (id !== undefined) world.pulled({ image, id });
   const artifacts = provision?.artifacts ?? [];
   if (artifacts.length > 0)
@@ -153,15 +153,6 @@ async function withConsulToken(spec: TaskSpec, { catalog }: TaskWorld): Promise<
   return { ...spec, provision: { ...spec.provision, secrets: [...(others ?? []), ...own] } };
 }
 
-function wanted({ image, imageBuild: build, provision }: TaskSpec): ImageWant {
-  const { pull, registryAuth } = provision ?? {};
-  const auth = registryAuth && {
-    username: registryAuth.username,
-    password: registryAuth.password.value,
-  };
-  return { image, build, always: pull === "always", auth };
-}
-
 /** Performs one step. Throws if the engine does not answer. A final refusal ends the task. */
 export async function perform<Name extends StepName>(
   step: StepOf<Name>,
@@ -188,9 +179,10 @@ function claimSame(one: TaskSpec, other: TaskSpec): boolean {
 
 /** Happens once for each task, however often the engine must be asked to stop it. */
 async function drained(task: Task, { clock, drainMs, tasks }: TaskWorld): Promise<void> {
-  task.drainedAtMs ??= clock.nowMs() + (isSentRequests(task, tasks()) ? drainMs : 0);
-  const leftMs = task.drainedAtMs - clock.nowMs();
+  const leftMs = isSentRequests(task, tasks()) ? drainMs : 0;
+  const answered = task.requests?.answered(clock.nowMs() + leftMs);
   if (leftMs > 0) await sleep(clock, leftMs);
+  if (answered) await Promise.race([answered, task.hurried]);
 }
 
 const reasons: Partial<Record<ContainerError["fault"], TaskReason>> = {

@@ -3,6 +3,7 @@ import { imageLabelsOf } from "../../model/task/task-labels";
 import { termsOf } from "../../model/task/task";
 import type { TaskSpec, TaskStatus, TaskTerms } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
+import type { RequestWaits } from "../../ports/task-requests";
 import type { TaskAim } from "../reconcile/decide";
 import type { StepName, TaskReport } from "../reconcile/step";
 import type { HealthWatch } from "./health-watch";
@@ -27,11 +28,13 @@ export class Task implements TaskAim {
   healthy: boolean | undefined;
   /** Set while the task enters DNS. Resolves when load balancers have had time to find it. */
   arriving: Promise<void> | undefined;
-  /**
-   * When the task may be stopped because no requests reach it any more, monotonic. undefined: it
-   * does not end yet.
-   */
-  drainedAtMs: number | undefined;
+  /** Set when a planned stop begins, if load balancers may have requests open to the task. */
+  requests: RequestWaits | undefined;
+  /** Resolves when the task may get TERM. undefined: it has not left the catalog yet. */
+  drained: Promise<unknown> | undefined;
+  /** Ends the wait for open requests. */
+  hurry: () => void = () => undefined;
+  readonly hurried = new Promise<void>((resolve) => (this.hurry = resolve));
   watches: HealthWatch[] = [];
   /** The checks of its further DNS names, which say nothing about its health. */
   readonly nameWatches: HealthWatch[] = [];
@@ -103,6 +106,7 @@ export class Task implements TaskAim {
    */
   leave(): void {
     this.end(nodeLeaves);
+    this.hurry();
     this.acknowledged = true;
     this.unread = true;
   }

@@ -2,8 +2,10 @@
  * The worker runs the tasks that the master launches, watches them, and reports what becomes of
  * them.
  */
+import { takenBackGraceMs } from "../../model/sharing/room-want";
 import type { MemberAnswer, MemberQuestion } from "../../model/task/stop";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
+import { workloadOf } from "../../model/task/task-labels";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock } from "../../ports/clock";
 import type { ContainerEvent, Containers, FoundContainer } from "../../ports/containers";
@@ -14,9 +16,10 @@ import type { AgentMessage, WorkerCommand } from "../../ports/master-link";
 import type { TaskAddresses } from "../../ports/network";
 import type { Prober } from "../../ports/prober";
 import type { Random } from "../../ports/random";
+import type { WatchRequests } from "../../ports/task-requests";
 import type { TaskVolumes } from "../../ports/volumes";
 import { decideStrays } from "../reconcile/decide";
-import { awaitedSuccessor, isStrayEntry } from "./catalog-entry";
+import { awaitedSuccessor, isStrayEntry, mayHaveRequests } from "./catalog-entry";
 import { CatalogSync } from "./catalog-sync";
 import { EngineWatch } from "./engine-watch";
 import { withinMs } from "../../ports/clock";
@@ -42,6 +45,8 @@ export interface WorkerDependencies {
   readonly firewall?: TaskFirewall | undefined;
   /** Absent: this node has no cluster network. */
   readonly addresses?: TaskAddresses | undefined;
+  /** Absent: a stop waits for no load balancer. */
+  readonly watchRequests?: WatchRequests | undefined;
   readonly log: Log;
 }
 
@@ -289,9 +294,23 @@ export class Worker {
       task.end(killedFor(reason), graceMs);
       if (this.tasks.has(taskId)) this.loop.kick(task);
     };
+    // Somebody waits for the room of a task that gets only a short grace for this kill.
+    const isHurried = graceMs !== undefined && graceMs <= takenBackGraceMs;
+    if (isHurried) task.hurry();
     const successor = awaitedSuccessor(task, [...this.tasks.values()]);
-    if (successor) void successor.then(end);
+    const lull = isHurried ? undefined : this.lullOf(task);
+    if (successor ?? lull) void Promise.all([successor, lull]).then(end);
     else end();
+  }
+
+  /** Begins to watch the task's requests. undefined: it need not wait before it leaves DNS. */
+  private lullOf(task: Task): Promise<void> | undefined {
+    if (task.ending || !mayHaveRequests(task, this.tasks.values())) return undefined;
+    const { labels, ports } = task.spec;
+    const servers = ports.map(({ hostPort }) => `${this.options.address}:${hostPort}`);
+    if (servers.length === 0 || task.reported !== "TASK_RUNNING") return undefined;
+    task.requests ??= this.deps.watchRequests?.({ service: workloadOf(labels), servers });
+    return task.requests?.lull();
   }
 
   private acknowledge(taskId: string, uuid: string): void {

@@ -47,8 +47,8 @@ const health: ServiceModel["health"] = {
   min_successes: 1,
   min_failures: null,
   grace_ms: graceMs,
-  max_failures: 3,
-  ...{ replace_after_ms: null },
+  max_failures: null,
+  replace_after_ms: null,
 };
 
 /** A full port is no reason to replace an instance, which would cut all its connections. */

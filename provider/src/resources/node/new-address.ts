@@ -33,7 +33,7 @@ export async function leaveFormerAddress(
 
 /** As before a shutdown: tasks get their grace period, and the drain ends when the agent restarts. */
 async function stopTasks(context: Context, access: NodeAccess): Promise<void> {
-  const { drainMs, pollMs, readMs } = context.providerData.nodeTiming;
+  const { stopMs, pollMs, readMs } = context.providerData.nodeTiming;
   const client = ownClient(access);
   try {
     await client.drain(access.node, 0, { untilRestart: true, signal: AbortSignal.timeout(readMs) });
@@ -45,7 +45,7 @@ async function stopTasks(context: Context, access: NodeAccess): Promise<void> {
     client.close();
   }
   // An interrupt here would leave the node drained and without tasks.
-  const deadline = deadlineIn(drainMs, new AbortController().signal);
+  const deadline = deadlineIn(stopMs, new AbortController().signal);
   while (!deadline.passed && (await askAgent(access, readMs))?.tasks !== 0)
     await pause(pollMs, deadline);
 }

@@ -16,7 +16,8 @@ export interface Hold {
     | "back-off"
     | "drain"
     | "homes"
-    | "room-coming";
+    | "room-coming"
+    | "old-ending";
   readonly blocks: readonly Blocked[];
   /** The modes choose other instances than these to kill. For a hold that does not block all kills. */
   readonly keeps?: ReadonlySet<Instance>;

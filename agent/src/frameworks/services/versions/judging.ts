@@ -5,6 +5,7 @@ import { isLostSight } from "../../kit/known-task";
 import { canaryOf } from "../reconcile/canary";
 import { standingOf } from "../reconcile/modes/index";
 import { isComplete } from "../reconcile/modes/mode";
+import { holdFor } from "../state/hold";
 import type { SchedulerState } from "../state/scheduler-state";
 import type { Service, ServiceState } from "../state/service-state";
 import { type Sight, sightOf } from "../state/sight";
@@ -79,14 +80,15 @@ export class Judging {
   }
 }
 
-/** A canary that is ready waits on purpose, and so do members that are asked to stop. */
+/** A canary that is ready waits on purpose, and so does a service whose old instances are about to stop. */
 function waitsOnPurpose({ service, counts, cluster }: Sight, judged: Judged): boolean {
   const { standing, canary = Infinity } = judged;
   const isAsking = (cluster.stops.get(service.spec.name)?.due.length ?? 0) > 0;
   const hasLeast = service.scaler !== undefined && standing.isWhole;
   // In a shortage the time counts only while an instance starts.
   const isShort = standing.shortage !== undefined && standing.shortage !== "starting";
-  return isAsking || hasLeast || isShort || counts.currentReady >= canary;
+  const isEnding = holdFor(service.holds, "old-ending") !== undefined;
+  return isAsking || isEnding || hasLeast || isShort || counts.currentReady >= canary;
 }
 
 /**

@@ -54,14 +54,15 @@ export class ServiceQueries {
   }
 
   /**
-   * The instances that shall get requests. One whose agent is lost may well answer, so such instances
-   * serve if no other is left.
+   * The instances that shall get requests. If no other is left, one that awaits its kill serves until
+   * its agent begins with it. So does one whose agent is lost, because it may well answer.
    */
   serving(name: string): Instance[] {
-    const ready = this.ready(name).filter((one) => !isDying(one));
-    if (ready.length > 0 || !this.state.knows(name)) return ready;
+    const ready = this.ready(name);
+    const staying = ready.filter((one) => !isDying(one));
+    if (staying.length > 0 || !this.state.knows(name)) return staying;
     const all = [...this.state.counts(name).instances.values()];
-    return all.filter((one) => isLostSight(one) && one.wasReady && !isDying(one));
+    return [...ready, ...all.filter((one) => isLostSight(one) && one.wasReady && !isDying(one))];
   }
 
   /** Nodes with a ready instance of the service. */

@@ -22,9 +22,9 @@ export interface DrainOptions extends Removal {
  * @throws PluginError after the user's interrupt or the deadline
  */
 export async function drainNode(options: DrainOptions, tasks: number): Promise<void> {
-  const { access, name, timing, deadline, info, note } = options;
+  const { access, name, deadline, info, note } = options;
   if (tasks === 0) return;
-  info(`moving ${countOf(tasks)} to other nodes, for at most ${timing.drainMs / 1000} s`);
+  info(`moving ${countOf(tasks)} to other nodes, for at most ${longestMs(options) / 1000} s`);
   const cluster = clusterClient(access, [access.api, ...othersOf(access)]);
   try {
     const wasDrained = await begun(cluster, options);
@@ -33,7 +33,7 @@ export async function drainNode(options: DrainOptions, tasks: number): Promise<v
     if (deadline.signal.aborted && !deadline.passed)
       throw interrupted(options, left, wasDrained || !(await takenBack(cluster, options)));
     if (left > 0)
-      note(`some tasks had not moved after ${timing.drainMs / 1000} s; they are stopped`);
+      note(`some tasks had not moved after ${longestMs(options) / 1000} s; they are stopped`);
   } catch (error) {
     if (error instanceof PluginError) throw error;
     note(`could not drain ${name.node}: ${reasonOf(error)}`);
@@ -60,7 +60,7 @@ async function begun(cluster: CoveyClient, { name, timing }: DrainOptions): Prom
 async function remaining(options: DrainOptions, tasks: number): Promise<number> {
   const { access, timing, deadline } = options;
   const own = ownClient(access);
-  const end = performance.now() + timing.drainMs;
+  const end = performance.now() + longestMs(options);
   let left = tasks;
   try {
     while (left > 0 && performance.now() < end && !deadline.signal.aborted) {
@@ -90,10 +90,14 @@ async function takenBack(
   }
 }
 
-function late({ name: { node }, deadline, timing }: DrainOptions, left: number): PluginError {
+function late(options: DrainOptions, left: number): PluginError {
+  const {
+    name: { node },
+    deadline,
+  } = options;
   return new PluginError(
     `Node '${node}' still has tasks`,
-    `${countOf(left)} had not moved to other nodes after ${describeDuration(deadline.ms)}, so nothing was removed. The cluster continues to move them, and the next destroy resumes there. A drain may take ${timing.drainMs / 1000} s: increase timeouts.delete (or timeouts.update if the node moves to another machine). To keep the node instead, run 'covey undrain ${node}'.`,
+    `${countOf(left)} had not moved to other nodes after ${describeDuration(deadline.ms)}, so nothing was removed. The cluster continues to move them, and the next destroy resumes there. A drain may take ${longestMs(options) / 1000} s: increase timeouts.delete (or timeouts.update if the node moves to another machine). To keep the node instead, run 'covey undrain ${node}'.`,
     ["timeouts"],
   );
 }
@@ -110,6 +114,10 @@ function interrupted(
     `Destroying node '${node}' was interrupted`,
     `Its tasks were moving to other nodes (${countOf(left)} left). Nothing was removed, and the node still runs. ${now}. The next destroy removes it.`,
   );
+}
+
+function longestMs({ timing }: DrainOptions): number {
+  return timing.drainMs + timing.stopMs;
 }
 
 function countOf(tasks: number): string {

@@ -13,6 +13,7 @@ import { selfTest } from "./broken-nodes";
 import { drain } from "./drained-instance";
 import { drainedHome, homes } from "./homes";
 import { imageFolders } from "./image-folders";
+import { oldEnding } from "./old-ending";
 import { promotion } from "./promotion";
 import { roomComing } from "./room-coming";
 import { oldCopy, unreadable } from "./unsure-definition";
@@ -38,6 +39,7 @@ const rules: readonly Rule[] = [
   { holdOf: drain },
   { holdOf: homes },
   { holdOf: roomComing },
+  { holdOf: oldEnding },
 ];
 
 const rulesOnOffers = rules.filter(({ onOffers }) => onOffers);
