@@ -149,6 +149,30 @@ describe("switching the encryption", () => {
     }),
   );
 
+  it.each([false, true])(
+    "encrypts among the living while a dead node misses the deploy (its port is closed: %s)",
+    (isClosed) =>
+      each(5, (cluster, dead) => {
+        const living = cluster.hosts.filter((host) => host !== dead);
+        dead.powerOff();
+        cluster.run(settleMs);
+        cluster.deploy(true, living);
+        cluster.run(settleMs);
+        for (const { core, kernel } of living) {
+          expect(core?.view()).toEqual({ state: "incomplete", waitsFor: [dead.name] });
+          expect(core?.tunnel().isReady).toBe(true);
+          expect(kernel?.routed).toHaveLength(living.length - 1);
+        }
+        if (isClosed) dead.faults.add("udp");
+        for (const step of [() => dead.restart(), () => cluster.deploy(true, [dead])]) {
+          step();
+          cluster.run(settleMs);
+          expect(cluster.badPairs()).toEqual([]);
+        }
+        expectConverged(cluster, true);
+      }),
+  );
+
   it("refuses tasks while its steps throw, and goes on without a restart when they work", () =>
     each(3, (cluster, host) => {
       host.faults.add("bug");

@@ -45,7 +45,7 @@ export interface Tunnel {
   readonly own: Announcement;
   /** By name, dead nodes included. */
   readonly peers: Readonly<Record<string, Announcement>>;
-  /** The node is sealed, and knows all nodes. */
+  /** The node knows all nodes, and its traffic with the living ones uses the tunnel. */
   readonly isReady: boolean;
   /** The living peers that have not applied `own` yet. */
   readonly untold: readonly string[];

@@ -11,7 +11,7 @@ import type { WireguardMachine } from "../../ports/wireguard";
 import { KnownPeers, type PeersWorld } from "./known-peers";
 import { Probes } from "./probes";
 import { type Bypass, settingsOf } from "./settings";
-import { firstStage, nextStage } from "./stages";
+import { firstStage, nextStage, routesAmongLiving } from "./stages";
 import type { Stored } from "./stored";
 import { checkOf, type Situation, viewOf } from "./verdict";
 
@@ -147,12 +147,12 @@ export class Encryption {
   }
 
   tunnel(): Tunnel {
-    const peers = this.peers.list();
+    const { peers } = this.situation();
     return {
       mtu: this.mtu,
       own: this.own,
       peers: Object.fromEntries(peers.map(({ name, said }) => [name, said])),
-      isReady: this.own.stage === "sealed" && this.peers.isComplete,
+      isReady: this.peers.isComplete && routesAmongLiving(this.own.stage, peers),
       untold: peers.filter(({ isUp, isTold }) => isUp && !isTold).map(({ name }) => name),
     };
   }

@@ -33,6 +33,8 @@ export interface Peer {
   readonly isHeard: boolean;
   /** It has applied the announcement that was last given to `tell`. */
   readonly isTold: boolean;
+  /** It is dead, and has never announced encryption. */
+  readonly hasMissed: boolean;
 }
 
 interface Entry {
@@ -88,6 +90,7 @@ export class KnownPeers {
       isUp: this.isUp(name),
       isHeard: heard > 0,
       isTold: told === this.newsFor(name),
+      hasMissed: said.stage === "off" && !this.living.has(name),
     }));
   }
 

@@ -4,7 +4,7 @@ import { Probes } from "./probes";
 
 function peer(address: string, publicKey = "key"): Peer {
   const said = { address, publicKey, stage: "sealed" } as const;
-  return { name: address, said, isUp: true, isHeard: true, isTold: true };
+  return { name: address, said, isUp: true, isHeard: true, isTold: true, hasMissed: false };
 }
 const [a, b] = [peer("a"), peer("b")];
 

@@ -9,6 +9,8 @@ export interface PeerProgress {
   readonly isReached: boolean;
   /** It has applied this node's announcement. */
   readonly isTold: boolean;
+  /** It is dead, and has never announced encryption. */
+  readonly hasMissed: boolean;
 }
 
 interface Step {
@@ -22,9 +24,13 @@ const isAt =
   ({ stage }: Pick<PeerProgress, "stage">): boolean =>
     stages.includes(stage);
 
+/** A node that has missed the switch keeps its plain paths, so only the seal waits for it. */
 const steps: Partial<Record<Stage, Step>> = {
-  prepared: { to: "ready", needs: (peer) => peer.isReached },
-  ready: { to: "routing", needs: isAt("ready", "routing", "sealed") },
+  prepared: { to: "ready", needs: (peer) => peer.hasMissed || peer.isReached },
+  ready: {
+    to: "routing",
+    needs: (peer) => peer.hasMissed || isAt("ready", "routing", "sealed")(peer),
+  },
   routing: { to: "sealed", needs: isAt("routing", "sealed") },
   unsealed: { to: "unrouted", needs: isAt("unsealed", "unrouted", "off") },
   // A node that is off calls nobody, so it must have told its last stage before.
@@ -48,6 +54,12 @@ export function nextStage(stage: Stage, peers: readonly PeerProgress[], areAll: 
   if (stage === "ready" && peers.some(routes)) return "routing";
   const step = steps[stage];
   return step && areAll && peers.every(step.needs) ? step.to : stage;
+}
+
+/** The cluster network needs that, because answers to a node's own address take the nodes' routes. */
+export function routesAmongLiving(stage: Stage, peers: readonly PeerProgress[]): boolean {
+  if (stage === "sealed") return true;
+  return stage === "routing" && peers.every((peer) => peer.hasMissed || routes(peer));
 }
 
 export function waitsFor(stage: Stage, peers: readonly PeerProgress[]): string[] {

@@ -9,6 +9,7 @@ const peer: Peer = {
   isUp: true,
   isHeard: true,
   isTold: true,
+  hasMissed: false,
   isReached: true,
   fault: undefined,
 };
