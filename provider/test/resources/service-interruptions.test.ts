@@ -79,6 +79,46 @@ describe("on nodes without room for one more instance", () => {
   });
 });
 
+describe("a service that joins the cluster network", () => {
+  const fixed = { ports: [{ name: "http", container_port: 80, host_port: 31_080 }] };
+
+  /** Plans each change against the same service on the bridge. */
+  async function refusals(before: Model, ...changes: Model[]): Promise<boolean[]> {
+    const config = { ...service, instances: 1, ...before };
+    const prior = await new Driver("covey_service").apply(config);
+    const found: boolean[] = [];
+    for (const change of changes) {
+      const next = { ...config, network: "cluster", ...change };
+      const { diagnostics } = await new Driver("covey_service").plan(next, prior);
+      found.push(diagnostics.some(({ summary }) => summary.includes("to join the cluster")));
+    }
+    return found;
+  }
+
+  it.each<readonly [string, Model, number]>([
+    ["a volume", mounts, 1],
+    ["exclusive", { exclusive: true }, 1],
+    ["a fixed port", fixed, 1],
+    ["no room for a successor", {}, 0],
+  ])("is refused with %s, until it follows the advice", async (_, before, placed) => {
+    cluster.dryRun = { wanted: 1, placed, summary: "", refusals: [] };
+    expect(await refusals(before, {}, { network: "bridge" }, { revision: "2" })).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it("is refused before the apply, although a value is not known yet", async () => {
+    expect(await refusals(mounts, { cluster: UNKNOWN }, { image: UNKNOWN })).toEqual([true, true]);
+  });
+
+  it("is accepted if its successor starts beside it", async () => {
+    cluster.dryRun = { wanted: 1, placed: 1, summary: "", refusals: [] };
+    expect(await refusals({}, {})).toEqual([false]);
+  });
+});
+
 describe("a changed port", () => {
   const http = (port: number, name = "http") => ({ name, container_port: port });
   const target = (...ports: Model[]): Update => [{ name: "api", ports: [http(80)] }, { ports }];

@@ -63,9 +63,21 @@ export async function warnWhereNoSuccessor(
   title: string,
   running = Infinity,
 ): Promise<void> {
+  if (await lacksRoomForSuccessor(context, planned, running))
+    context.diagnostics.warn(
+      `Updating ${title} may fail requests`,
+      `The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, ${planned.shared_ports === null ? "add a node, or " : ""}free as much room as one instance needs.`,
+    );
+}
+
+/** false: there is room, or the cluster does not tell. */
+export async function lacksRoomForSuccessor(
+  context: Context,
+  planned: ServicePlan,
+  running = Infinity,
+): Promise<boolean> {
   // A successor with shared ports needs room on the node of its predecessor, so no new node helps.
-  const takesAnyNode = planned.shared_ports === null;
-  if (takesAnyNode && addsNodes(context, planned.cluster)) return;
+  if (planned.shared_ports === null && addsNodes(context, planned.cluster)) return false;
   // Under another name it counts on no room of the old instances. Shared ports need no room.
   const successor = {
     ...planned,
@@ -74,13 +86,9 @@ export async function warnWhereNoSuccessor(
     yields: null,
     shared_ports: null,
   };
-  if (!allKnown(needsOf(successor))) return;
+  if (!allKnown(needsOf(successor))) return false;
   const view = await dryRunOf(context, successor);
-  if (view && view.placed < Math.min(view.wanted, running))
-    context.diagnostics.warn(
-      `Updating ${title} may fail requests`,
-      `The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, ${takesAnyNode ? "add a node, or " : ""}free as much room as one instance needs.`,
-    );
+  return view !== undefined && view.placed < Math.min(view.wanted, running);
 }
 
 /**

@@ -1,13 +1,13 @@
 /** Warns of updates that may fail requests, where the plan's `effect` does not show it. */
-import { type DeferrableContext, isUnknown } from "../../plugin";
+import { type DeferrableContext, isUnknown, PluginError, UNKNOWN } from "../../plugin";
 import { allKnown } from "../known";
 import { type Finding, warning } from "../plan/finding";
 import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import type { Planned } from "../replacements/planned";
 import { serviceIn } from "../replacements/whole-plan";
-import { endsBeforeStart, nothingRestarts } from "./effect";
-import { warnWhereNoSuccessor } from "./foresee";
+import { endsBeforeStart, nothingRestarts, plannedEffect } from "./effect";
+import { lacksRoomForSuccessor, warnWhereNoSuccessor } from "./foresee";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
@@ -19,24 +19,58 @@ export async function warnOfInterruptions(
   prior?: ServiceModel,
 ): Promise<void> {
   if (!prior) return;
+  await refuseGapForNetwork(context, plan, prior);
   warnOfUnknownEffect(context, plan, prior);
   if (replacesOnlyInstance(plan, prior))
     await warnWhereNoSuccessor(context, { ...plan, instances: 1 }, `service '${prior.name}'`);
 }
 
+/** The cluster moves all services to its network at once, and their owners may not expect a gap. */
+async function refuseGapForNetwork(context: Context, plan: ServicePlan, prior: ServiceModel) {
+  const joins = prior.network === "bridge" && plan.network === "cluster";
+  if (!joins || plan.name !== prior.name || !prior.healthy) return;
+  // An unknown value counts as unchanged, or else the refusal could come in the middle of the apply.
+  const known = { ...prior, ...knownIn(plan) };
+  const rest: ServicePlan = { ...known, network: prior.network, version: UNKNOWN };
+  // Any other change costs the same gap.
+  if (plannedEffect(rest, prior) !== nothingRestarts) return;
+  const why = await whyGap(context, known);
+  if (why === undefined) return;
+  throw new PluginError(
+    `Service '${prior.name}' would fail requests to join the cluster network`,
+    `${why}. Set 'network: "bridge"' on the service, which keeps it running and reachable as it is, and remove that line with its next change. To accept the gap at once, give it a new 'revision'. To keep all services as they are, set 'network: false' on the cluster.`,
+    ["network"],
+  );
+}
+
+async function whyGap(context: Context, service: ServiceModel): Promise<string | undefined> {
+  if (endsBeforeStart(service)) return "Each instance must end before its successor starts";
+  if (service.ports?.some(({ host_port: port }) => port !== null))
+    return "Its fixed host port would pause, or move to another node";
+  const lacksRoom =
+    isOnlyInstance(service) && (await lacksRoomForSuccessor(context, { ...service, instances: 1 }));
+  return lacksRoom ? "The nodes have no room for a new instance beside its only one" : undefined;
+}
+
+function knownIn(plan: ServicePlan): Partial<ServiceModel> {
+  return Object.fromEntries(Object.entries(plan).filter(([, value]) => allKnown(value)));
+}
+
+function isOnlyInstance(service: ServiceModel): boolean {
+  return service.healthy === 1 && linkedPorts(service).length > 0 && !service.everywhere;
+}
+
 /** A service that ends first in any case has its own warning or effect. */
 function replacesOnlyInstance({ name, effect }: ServicePlan, prior: ServiceModel): boolean {
-  const isAlone = prior.healthy === 1 && linkedPorts(prior).length > 0 && !prior.everywhere;
   const isReplaced = effect !== null && effect !== nothingRestarts;
-  return name === prior.name && isAlone && isReplaced && !endsBeforeStart(prior);
+  return name === prior.name && isOnlyInstance(prior) && isReplaced && !endsBeforeStart(prior);
 }
 
 /** An image that the apply builds makes the effect unknown, so the plan does not show it. */
 function warnOfUnknownEffect({ diagnostics }: Context, plan: ServicePlan, prior: ServiceModel) {
   // A cluster's key is unknown while its secrets are replaced, which restarts nothing.
   if (!isUnknown(plan.effect) || isUnknown(plan.cluster)) return;
-  const known = Object.entries(plan).filter(([, value]) => allKnown(value));
-  if (endsBeforeStart({ ...prior, ...Object.fromEntries(known) }))
+  if (endsBeforeStart({ ...prior, ...knownIn(plan) }))
     diagnostics.warn(
       `Updating service '${prior.name}' may fail requests`,
       "Some of its values, such as a built image, are known only in the apply. If they change, each instance ends first, then starts: the new one needs the old one's volume or port, or the service is exclusive.",
