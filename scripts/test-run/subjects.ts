@@ -296,6 +296,15 @@ export const subjects: readonly Subject[] = [
     tests: "host-firewalls guest",
   },
   {
+    sources: [
+      ...agent("node/encryption/stages.ts"),
+      ...provider(
+        "connection/traffic/ resources/node/machine-needs.ts resources/node/closing-ports.ts resources/node/tunnel-trial.ts resources/node/defaults.ts resources/service/interruptions.ts",
+      ),
+    ],
+    tests: "switch-on",
+  },
+  {
     sources: provider("connection/prepare/ resources/node/machine-needs.ts"),
     tests: "packages guest",
   },

@@ -321,9 +321,10 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       // Consul keeps a connection that has not asked anything yet.
       const old = connect({ host: addressOf("h1"), port: 8500 }).on("error", () => undefined);
       const events: string[] = [];
+      const allow = [addressOf("h5"), "fd99::/64", "fd99::5"];
       old.on("data", () => events.push("answer")).on("close", () => events.push("close"));
       try {
-        expectDone(await deploy({ allow: [addressOf("h5"), "fd99::/64", "fd99::5"] }));
+        expectDone(await deploy({ allow, closeAnyway: true }));
         await waitFor("the rules", patience, async () =>
           (await Promise.all(nodes.map(hasTable))).includes(false) ? undefined : true,
         );

@@ -7,6 +7,7 @@ import { waitFor } from "../../../scripts/wait";
 import type { Engine } from "../../src/connection/engine";
 import { ShellConnection } from "../../src/connection/shell/shell-connection";
 import { ProcessShell } from "../../src/connection/testing/process-shell";
+import { PlanRecord } from "../../src/resources/plan/record";
 import type { Context } from "../../src/resources/node/engine-of";
 import { prepareMachine } from "../../src/resources/node/machine-needs";
 import type { NodeModel } from "../../src/resources/node/schema/schema";
@@ -43,7 +44,12 @@ class Server extends ShellConnection {
 async function deploy({ prepare = true, isNew = true, user = "root" } = {}): Promise<string> {
   const warnings: string[] = [];
   const diagnostics = { warn: (_summary: string, detail: string) => warnings.push(detail) };
-  const context = { diagnostics, log: { info: () => undefined } } as unknown as Context;
+  const log = { info: () => undefined };
+  const context = {
+    diagnostics,
+    log,
+    providerData: { plan: new PlanRecord() },
+  } as unknown as Context;
   const node = {
     name: "n1",
     address: "10.0.0.1",

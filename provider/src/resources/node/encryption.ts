@@ -13,7 +13,7 @@ import { attempt, programsOn } from "./system-programs";
 type Named = Pick<NodePlan, "id" | "name">;
 
 const step = "prepare the encryption";
-const orWithout = `To leave the traffic between the nodes unencrypted, set ${optOut("encryption")}`;
+export const orWithoutEncryption = `To leave the traffic between the nodes unencrypted, set ${optOut("encryption")}`;
 const onlyOne = "A machine can have only one node with encryption";
 
 export function hasEncryption({ encryption }: Pick<NodePlan, "encryption">): boolean {
@@ -57,7 +57,7 @@ export async function checkEncryption(
   if (obstacle !== undefined)
     throw new InstallError(
       step,
-      `On ${connection.description}, ${obstacle}. ${orWithout}`,
+      `On ${connection.description}, ${obstacle}. ${orWithoutEncryption}`,
       "encryption",
     );
 }
@@ -112,7 +112,7 @@ function refuseImpossible(context: Context, plan: NodePlan): void {
 function refusal({ name }: Named, text: string): PluginError {
   return new PluginError(
     `Node '${String(name)}' cannot have encryption`,
-    `${text}. ${orWithout}.`,
+    `${text}. ${orWithoutEncryption}.`,
     ["encryption"],
   );
 }

@@ -1,4 +1,5 @@
 import { UNKNOWN } from "../../plugin";
+import { PlanRecord } from "../plan/record";
 import type { Context } from "./engine-of";
 import { checkMachine } from "./machine-needs";
 import type { NodeModel, NodePlan } from "./schema/schema";
@@ -27,7 +28,10 @@ async function plan(changes: object, prior?: object, login = Promise.resolve()):
     act(connection);
   const warnings: string[] = [];
   const diagnostics = { warn: (_summary: string, detail: string) => warnings.push(detail) };
-  const context = { diagnostics, providerData: { machines: { use } } } as unknown as Context;
+  const context = {
+    diagnostics,
+    providerData: { machines: { use }, plan: new PlanRecord() },
+  } as unknown as Context;
   await checkMachine(context, { ...node, ...changes } as NodePlan, prior as NodeModel | undefined);
   return warnings.join();
 }

@@ -18,6 +18,7 @@ import type { Survey } from "../../connection/prepare";
 import { isUnknown, PluginError, present } from "../../plugin";
 import { allKnown } from "../known";
 import { isIpv4 } from "../validators";
+import { refuseClosingUsedPorts } from "./closing-ports";
 import { checkEncryption, hasEncryption } from "./encryption";
 import type { Context } from "./engine-of";
 import { explained, operationOf } from "./explained";
@@ -27,6 +28,7 @@ import { checkNetwork } from "./network";
 import { leaveFormerAddress } from "./new-address";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { isOnSameMachine, targetOf } from "./target";
+import { endTrials, tryTunnel } from "./tunnel-trial";
 
 const loginWithinMs = 2_000;
 const connectWithinMs = 1_000;
@@ -50,34 +52,67 @@ export async function checkMachine(
   plan: NodePlan,
   prior: NodeModel | undefined,
 ): Promise<void> {
-  const { ssh, name, prepare, docker_socket, address } = plan;
+  const { ssh, name, prepare, docker_socket } = plan;
   if (ssh === null && prepare === true) throw notOverSsh(plan);
   if (ssh === null || !allKnown(ssh)) return;
   if (isUnknown(name) || isUnknown(prepare) || isUnknown(docker_socket)) return;
   const before = prior && isOnSameMachine({ ssh, docker: null }, prior) ? prior : undefined;
-  if (isUnchanged(plan, before)) return;
-  const look = async (connection: Connection): Promise<void> => {
-    if (!(await exists(connection, ssh))) return;
-    const node = { ...plan, name, prepare, docker_socket, isNew: !before };
+  const node = { ...plan, name, prepare, docker_socket, isNew: !before };
+  const look = async (connection: Connection): Promise<Survey | undefined> => {
+    if (!(await exists(connection, ssh))) return undefined;
     const survey = await judged(context, connection, node);
-    const installs = prepare === true;
-    if (gets("encryption", plan, before))
-      await checkEncryption(context, connection, plan, { survey, installs });
-    await checkPlannedNetwork(connection, plan, before);
-    if (isKnownIpv4(address) && address !== before?.address)
-      await refuseMissingAddress(connection, address);
-    if (gets("firewall", plan, before) && !(installs && survey.missing.includes("nft")))
-      await checkFirewall(connection, firewall);
+    await checkParts(context, connection, { plan, before, survey });
+    return survey;
   };
-  await explained(name, () =>
-    context.providerData.machines
+  await explained(name, async () => {
+    if (isUnchanged(plan, before)) {
+      if (before?.status === "alive") await tryTunnel(context, plan, before, false);
+      return;
+    }
+    const { machines } = context.providerData;
+    const survey = await machines
       .use(targetOf({ ssh }), operationOf(context), look)
-      .catch((error: unknown) => {
-        if (!(error instanceof InstallError)) throw error;
-        if (["address", "encryption", "firewall", "network", "prepare"].includes(error.field ?? ""))
-          throw error;
-      }),
-  );
+      .catch(unreached);
+    if (!survey) return;
+    // With `prepare`, only the agent opens the machine's own firewall.
+    const opensLater = survey.firewall !== undefined && prepare === true;
+    await tryTunnel(context, plan, before, gets("encryption", plan, before) && !opensLater);
+  });
+}
+
+/** Passes over an error that only says that the machine cannot be entered yet. */
+function unreached(error: unknown): undefined {
+  const fields = ["address", "encryption", "firewall", "network", "prepare"];
+  if (!(error instanceof InstallError) || fields.includes(error.field ?? "")) throw error;
+  return undefined;
+}
+
+interface Look {
+  readonly plan: NodePlan;
+  /** The node that runs on this machine. */
+  readonly before: NodeModel | undefined;
+  readonly survey: Survey;
+}
+
+async function checkParts(
+  context: Context,
+  connection: Connection,
+  { plan, before, survey }: Look,
+): Promise<void> {
+  const { address } = plan;
+  const installs = plan.prepare === true;
+  const getsEncryption = gets("encryption", plan, before);
+  const getsFirewall = gets("firewall", plan, before);
+  // The firewall comes first, because a program that gives it up needs nothing of the rest.
+  if (getsFirewall && !(installs && survey.missing.includes("nft")))
+    await checkFirewall(connection, firewall);
+  // Once agents restart, the cluster may not answer, and half a switch would help nobody.
+  if (before && (getsFirewall || getsEncryption) && !context.providerData.plan.isInstalling)
+    await refuseClosingUsedPorts(connection, plan, before);
+  if (getsEncryption) await checkEncryption(context, connection, plan, { survey, installs });
+  await checkPlannedNetwork(connection, plan, before);
+  if (isKnownIpv4(address) && address !== before?.address)
+    await refuseMissingAddress(connection, address);
 }
 
 async function checkPlannedNetwork(
@@ -113,6 +148,8 @@ export async function prepareMachine(
   plan: NodeModel,
   isNew: boolean,
 ): Promise<void> {
+  context.providerData.plan.isInstalling = true;
+  await endTrials(context, plan);
   if (!isNew) await leaveFormerAddress(context, connection, plan);
   await installNeeds(context, connection, plan, isNew);
   if (plan.network)

@@ -4,6 +4,7 @@
  */
 import { type DeferrableContext, PluginError, type Resource } from "../../plugin";
 import { ofJobCycle } from "../job/cycles";
+import { ofUnlikeNodes } from "../node/unlike-nodes";
 import type { ProviderData } from "../provider-data";
 import { type Planned, plannedOf } from "../replacements/planned";
 import { type AddressOf, refusalOf } from "../replacements/refusals";
@@ -27,6 +28,7 @@ const ofDeclared: readonly Check<Declared>[] = [
   ofClosedPorts,
   ofJobCycle,
   ofKeptSystem,
+  ofUnlikeNodes,
   ...ofAny,
 ];
 

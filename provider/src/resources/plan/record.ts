@@ -4,10 +4,11 @@
  * one stack may have several clusters with equal names in them.
  */
 import type { Claim, OwnersView, StatusView } from "@covey/agent/contract";
+import type { NodeTarget } from "../../connection";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
-import type { Planned } from "../replacements/planned";
+import { type Planned, plannedOf } from "../replacements/planned";
 
 /** A resource that the program declares. `prior` undefined: the plan creates it. */
 export interface Declared extends Planned {
@@ -18,6 +19,16 @@ export interface Declared extends Planned {
 export interface PlanPart {
   readonly destroyed: readonly Planned[];
   readonly declared: readonly Declared[];
+}
+
+/** A node with encryption, for the trial of the tunnel's port. */
+export interface TunnelEnd {
+  readonly name: string;
+  readonly address: string;
+  readonly target: NodeTarget;
+  /** A trial may take the port on its machine, and none has yet. */
+  isUntried: boolean;
+  trial?: Promise<unknown>;
 }
 
 /** The part of a plan that is in one cluster. */
@@ -42,6 +53,8 @@ export class ClusterPlan implements PlanPart {
   readonly removing = new Map<string, readonly string[]>();
   /** The things that this apply has begun to create, as `KIND/NAME`. */
   readonly created = new Set<string>();
+  /** By the node's name, in the order of the plan. */
+  readonly tunnelEnds = new Map<string, TunnelEnd>();
   readonly #byName = new Map<string, Declared[]>();
 
   declare(one: Declared): void {
@@ -69,6 +82,8 @@ export class PlanRecord implements PlanPart {
   readonly encryptedMachines = new Map<string, string>();
   /** One refusal is enough, because a moved cluster would have one for each of its resources. */
   isRefused = false;
+  /** This process has begun to install a node. Terraform plans each later node again before its apply. */
+  isInstalling = false;
   /** By the text of a key. A cluster has several keys. */
   readonly #clusters = new Map<string, { access: AccessKey; plan: ClusterPlan }>();
 
@@ -93,6 +108,15 @@ export class PlanRecord implements PlanPart {
     if (type === "covey_node")
       return this.#partOf(model["cluster"], (text) => accessKeyOf(decodeJoinKey(text)));
     return this.in(model[type === "covey_cluster" ? "access_key" : "cluster"]);
+  }
+
+  /** The part for a node's cluster. undefined: its key is not known, and may be that of several clusters. */
+  ofNode(model: Planned["model"]): ClusterPlan | undefined {
+    const part = this.around(plannedOf("covey_node", model));
+    if (part !== this.unknown) return part;
+    // A cluster is planned before its nodes.
+    const clusters = part.declared.filter(({ type }) => type === "covey_cluster");
+    return new Set(clusters.map(({ name }) => name)).size === 1 ? part : undefined;
   }
 
   /** @param key the attribute `cluster` of a service or a similar resource */

@@ -1,0 +1,2 @@
+export { type Caller, callersOf } from "./callers";
+export { type Arrival, tryDatagram } from "./datagram";
