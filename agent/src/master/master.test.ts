@@ -206,6 +206,18 @@ describe("the master", () => {
     expect(bench.agent("n2").closed).toContain("certificate is for 'n2', not 'n3'");
     expect(master.control.nodes()[2]).toMatchObject({ attached: true });
   });
+
+  it.each([
+    ["0.4.0", expect.stringMatching(/'n2' runs Covey 0.4.0.* deploy with Covey 0.5.0 first/)],
+    ["0.5.0", undefined],
+  ])("refuses an agent of %s only if it must go through 0.5.0", async (version, why: unknown) => {
+    const { bench } = await running();
+    const agent = new ObedientAgent(bench.links, "n2");
+    agent.version = version;
+    agent.attach(nodeInfo("n1").address);
+    await bench.clock.advanceSettled(10);
+    expect(agent.closed).toEqual(why);
+  });
 });
 
 describe("an agent that attaches again", () => {

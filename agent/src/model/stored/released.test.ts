@@ -8,10 +8,12 @@ import {
   toJobSpec,
   toServiceSpec,
 } from "../../contract/index";
-import { sameSpec, specVersion } from "../../frameworks/services/versions/version";
+import { sameContainers, specVersion } from "../../frameworks/services/versions/version";
+import { updatesForPort } from "../awaited-port";
 import { readStored } from "../definition/read";
 import type { DesiredState } from "../desired-state";
 import { jobFields, type JobSpec } from "../job";
+import type { ServiceSpec } from "../service";
 import { writtenBy } from "./places";
 import { readCopy, StoredState } from "./state";
 
@@ -43,6 +45,17 @@ function digestsIn({ provision }: Pick<JobSpec, "provision">): (what: string) =>
   return (what) => digests.get(what) ?? "";
 }
 
+/** The next apply gives these parts today's defaults, unless the program has set them. */
+function withoutNewDefaults(spec: ServiceSpec, input: object): unknown {
+  const { health, readiness, killGraceMs } = spec;
+  return {
+    ...spec,
+    health: health && { ...health, replaceAfterMs: undefined },
+    readiness: readiness?.passive ? undefined : readiness,
+    killGraceMs: "killGraceMs" in input ? killGraceMs : undefined,
+  };
+}
+
 describe.each(releases)("what agents of %s have stored, with every option used", (release) => {
   const { services, jobs } = everyOptionOf(release);
   const more = jobs.length > 0 ? ["items"] : [];
@@ -72,23 +85,32 @@ describe.each(releases)("what agents of %s have stored, with every option used",
     expect(again).toHaveLength(services.length);
   });
 
-  it.each(services)("leaves the containers of $name alone, also at the next apply", (input) => {
-    const stored = state.services[input.name]!;
-    expect(specVersion(stored)).toBe(versions[input.name]);
-    const put = toServiceSpec(serviceSchema.parse(input), digestsIn(stored));
-    expect(sameSpec(put, stored)).toBe(true);
-  });
+  it.each(services)(
+    "leaves the containers of $name alone, and the next apply adds only defaults",
+    (input) => {
+      const stored = state.services[input.name]!;
+      expect(specVersion(stored)).toBe(versions[input.name]);
+      const put = toServiceSpec(serviceSchema.parse(input), digestsIn(stored));
+      // A rolling update tries out the default check of the port, where it costs no request.
+      const gainsCheck = put.readiness?.passive === true && updatesForPort(put);
+      expect(sameContainers(put, stored)).toBe(!gainsCheck);
+      expect(withoutNewDefaults(put, input)).toEqual(withoutNewDefaults(stored, input));
+    },
+  );
 });
 
 it.each(
   releases.flatMap((release) => everyOptionOf(release).jobs.map((input) => ({ release, input }))),
 )(
-  "job $input.name of $release is read whole, and the next apply changes nothing",
+  "job $input.name of $release is read whole, and the next apply changes only a default grace",
   ({ release, input }) => {
     const value = recordOf(release).values[`items/jobs%2F${input.name}`];
     const stored = readStored(jobFields, value);
     expect(stored).toEqual(value);
     const put = toJobSpec(jobSchema.parse(input), digestsIn(stored));
-    expect({ ...put, sinceMs: stored.sinceMs }).toEqual(stored);
+    expect({ ...put, sinceMs: stored.sinceMs }).toEqual({
+      ...stored,
+      killGraceMs: input.killGraceMs ?? 30_000,
+    });
   },
 );
