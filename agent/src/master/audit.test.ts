@@ -145,6 +145,7 @@ test("the activity of version 0.2.0 moves into the log", async () => {
   const { bench, master } = await runningMaster(serviceSpec("web"));
   const old = { id: "01-01", atMs: 7, ...doerOf("ann"), kind: "node", name: "n", text: "old" };
   bench.store.records.set("activity/01-01", JSON.stringify(old)).set("activity/damaged", "{");
+  bench.beforeMigration = () => Promise.resolve();
   const next = await succeed(bench, master);
   expect(await exported(bench, next.control)).toMatchObject([{ atMs: 7, text: "old" }]);
   expect(storedIn(bench, "activity/")).toEqual([]);

@@ -23,10 +23,12 @@ import { createApi } from "../api/http/api";
 import { loadConfig } from "../config/config";
 import type { AgentConfig } from "../contract/index";
 import { version } from "../contract/version";
+import { keepUndo } from "../frameworks/backups/undo";
 import { builtInFrameworks as frameworks, frameworksWith, readAhead } from "../frameworks/built-in";
 import type { Control } from "../ports/control";
 import type { Disk } from "../ports/disk";
 import type { Log, RootLog } from "../ports/log";
+import { MigratingStore } from "../runtime/migrating-store";
 import { CoveyNode, type NodeWorld } from "../runtime/node";
 import { alertsOf } from "./alerts";
 import { firewallPart } from "./parts/firewall";
@@ -161,7 +163,12 @@ function worldOf(context: PartContext, parts: Parts): Omit<NodeWorld, "transport
     prober: { ...createProber(), grpc: probeGrpc },
     catalog,
     notifier,
-    store: createConsulStore(store),
+    store: new MigratingStore({
+      store: createConsulStore(store),
+      log,
+      members: () => node().members(),
+      backUp: (state) => keepUndo(parts.adapters.backups, state, systemClock, systemRandom),
+    }),
     dialer: createMasterDialer({ tls: config.tls, log }),
     resolver,
     readAhead,

@@ -21,6 +21,9 @@ import type { AskSelfTest } from "../../src/ports/self-test";
 import { absentAdapters } from "../fakes/framework-adapters";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryLinks } from "../fakes/memory-gate";
+import { version } from "../../src/contract/version";
+import type { Store } from "../../src/ports/store";
+import { MigratingStore } from "../../src/runtime/migrating-store";
 import { MemoryStore } from "../fakes/memory-store";
 import { ScriptedAuthority } from "../fakes/scripted-authority";
 import { RecordedNotices } from "../fakes/recorded-notices";
@@ -35,6 +38,7 @@ export class ObedientAgent {
   readonly heard: MasterMessage[] = [];
   resources = resources();
   attributes: Readonly<Record<string, string>> = {};
+  version = version;
   closed: string | undefined;
   /** The image id that the registry has for each tag. '': no image is pulled. */
   builds = "";
@@ -59,7 +63,7 @@ export class ObedientAgent {
     });
     this.stream = stream;
     const { resources: offered, attributes } = this;
-    const node = nodeInfo(this.name, { resources: offered, attributes });
+    const node = nodeInfo(this.name, { resources: offered, attributes, version: this.version });
     stream.send({ kind: "attach", node, tasks: [...this.tasks.values()] });
   }
 
@@ -159,6 +163,15 @@ export class MasterBench {
   /** For the masters that begin later. undefined: nodes have no self-test. */
   askSelfTest: AskSelfTest | undefined;
 
+  /** Once set, later masters migrate the store as an agent does, and call this for its backup. */
+  beforeMigration: (() => Promise<void>) | undefined;
+
+  private doorOf(self: string): Store {
+    const [store, backUp] = [this.store.door(self), this.beforeMigration];
+    const members = (): Member[] => [...this.members.values()];
+    return backUp ? new MigratingStore({ store, log: silentLog, members, backUp }) : store;
+  }
+
   master(self: string): Master {
     const { address } = nodeInfo(self);
     // A node's later masters go on with its random numbers, or they would repeat the ids of tasks.
@@ -178,7 +191,7 @@ export class MasterBench {
       clock: this.clock,
       random,
       log: silentLog,
-      store: this.store.door(self),
+      store: this.doorOf(self),
       catalog: this.catalog,
       notifier: this.notifier,
       gate: this.links.gate(self, address, 7441),

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JobView, RunView, ServiceVersionView, VolumeView } from "../../src/contract/index";
+import { leastVersion } from "../../src/contract/version";
 import { jobsFramework } from "../../src/frameworks/jobs/jobs";
 import { certificatesFramework } from "../../src/frameworks/certificates/certificates";
 import { CertificateRecords } from "../../src/frameworks/certificates/records";
@@ -42,6 +43,10 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
     const secrets = bench.store.state.services["front"]?.provision?.secrets ?? [];
     const thumbprint = secrets.find(({ name }) => name === certificateSecrets.thumbprint);
     bench.authority.thumbprint = () => thumbprint?.value ?? "";
+    // The nodes still run the release before this one.
+    for (const [name, one] of bench.members)
+      bench.members.set(name, { ...one, record: { ...one.record, version: leastVersion } });
+    bench.beforeMigration = () => Promise.resolve();
     master = bench.master("h1");
     master.start(101);
     await bench.clock.advanceSettled(500);
@@ -106,6 +111,7 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
           '{"later":"field","$1":',
         ),
       );
+    newer.beforeMigration = bench.beforeMigration;
     const next = newer.master("h1");
     next.start(200);
     await newer.clock.advanceSettled(500);

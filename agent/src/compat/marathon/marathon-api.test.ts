@@ -72,7 +72,7 @@ describe("an app's user", () => {
     expect(await shown("/web")).toMatchObject({ user: "deploy" });
   });
 
-  it("stays as 0.3.0 stored it, until that key changes", async () => {
+  it("becomes Docker's parameter if 0.3.0 has applied it, and no task restarts", async () => {
     await done("POST apps", app("web", { user: "deploy" }));
     const asOld = (spec: ServiceSpec): ServiceSpec => ({
       ...spec,
@@ -81,12 +81,17 @@ describe("an app's user", () => {
     await bench.settled(servicesOf(bench.control).editService("web", asOld), 500);
     await bench.pass(20_000);
     const tasks = bench.tasks();
+    bench.beforeMigration = () => Promise.resolve();
+    await bench.changeMaster();
+    await bench.pass(20_000);
+    const parameters = [{ key: "user", value: "deploy" }];
+    expect(await shown("/web")).toMatchObject({ container: { docker: { parameters } } });
     await done("PUT apps/web", await shown("/web"));
     await done("PUT apps/web", { instances: 2 });
     expect(bench.tasks()).toEqual(expect.arrayContaining(tasks));
     await done("PUT apps/web", { env: { A: "1" } });
     expect(stored("web")?.container?.user).toBe("deploy");
-    await done("PUT apps/web", { user: "" });
+    await done("PUT apps/web", { container: { docker } });
     expect(stored("web")?.container?.user).toBeUndefined();
   });
 });

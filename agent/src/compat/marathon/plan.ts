@@ -3,13 +3,7 @@ import { asWritten } from "../../frameworks/services/versions/version";
 import type { ServiceSpec } from "../../model/service";
 import type { App, Posted } from "./apps";
 import { complete, ServicePorts } from "./complete";
-import {
-  type AppDefinition,
-  invalid,
-  InvalidDefinition,
-  isRunByDocker,
-  readApp,
-} from "./definition";
+import { type AppDefinition, invalid, InvalidDefinition, readApp } from "./definition";
 import { changedKeys, foreignChange } from "./foreign";
 import { appsNamed, dependenciesOf, inOrder, ofApp } from "./groups";
 import { isWithin, parentOf, serviceNameOf } from "./names";
@@ -124,7 +118,7 @@ class World {
     );
     if (isKept && isSame) return undefined;
     const marathon = this.#record({ app, groups }, { before, isKept, atMs: terms.atMs });
-    return { kind: "put", id, before, spec: { ...withOldUser(spec, app.user, before), marathon } };
+    return { kind: "put", id, before, spec: { ...spec, marathon } };
   }
 
   /** `isKept`: the tasks may stay. `isSame`: the definition and its groups are unchanged. */
@@ -179,22 +173,6 @@ function specOf(app: AppDefinition, kept: App | undefined, terms: Terms): Servic
   const stored = asWritten(kept.view.spec as ServiceSpec);
   const { instances, update, exclusive } = spec;
   return { ...stored, instances, update, exclusive: stored.exclusive && exclusive };
-}
-
-/**
- * Covey 0.3.0 applied `user` to Docker's containers too. Such an app keeps its user until that key
- * changes, because an update must not make it root, or take its files away.
- */
-function withOldUser(spec: ServiceSpec, user: string | undefined, before?: App): ServiceSpec {
-  if (!before || user === undefined) return spec;
-  const { app } = before.posted;
-  const isApplied = app.user === user && before.view.spec.container?.user === user;
-  const isOld = isApplied && isRunByDocker(app) && !hasUserParameter(app);
-  return isOld ? { ...spec, container: { user, ...spec.container } } : spec;
-}
-
-function hasUserParameter({ container }: Posted["app"]): boolean {
-  return container?.docker?.parameters.some(({ key }) => key === "user") ?? false;
 }
 
 /** Two apps need two services, and an id cannot be an app and a group. */

@@ -1,4 +1,5 @@
 import type { RestoreOrder, RestorePlanView, RestoreWish } from "../../contract/backup";
+import { migrated } from "../../migrations/index";
 import { backupIdPattern, putItem } from "../../model/backup/backup";
 import { type Backup, blobsOf, type SavedBlob } from "../../model/backup/contents";
 import { type JournalMark, pageKey, pagesOf } from "../../model/backup/journal";
@@ -96,7 +97,7 @@ export class Restore {
       throw new Error(
         `Covey ${backup.version} made the backup, and an agent has version ${older}: upgrade the cluster first`,
       );
-    return backup;
+    return { ...backup, ...migrated(backup) };
   }
 
   private async draft(backup: Backup, { resumeJobs, startEmpty }: RestoreWish): Promise<Draft> {

@@ -49,8 +49,7 @@ export interface Success {
   /** Differs for each success. */
   readonly mark: string;
   readonly atMs: number;
-  /** Absent if a master of 0.2.0 stored the success. */
-  readonly round?: Round;
+  readonly round: Round;
 }
 
 export interface Rounds {
@@ -58,7 +57,7 @@ export interface Rounds {
   readonly heard: Record<string, string>;
   /** Rounds for which the job has no run yet, in the order of their first success. */
   waiting: WaitingRound[];
-  /** The record's `followed` as JSON. It differs after a master of 0.2.0 has begun a run. */
+  /** The record's `followed` as JSON. A master of 0.5.0 forgets the rounds if it differs. */
   followed: string;
 }
 

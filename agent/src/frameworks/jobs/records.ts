@@ -61,7 +61,7 @@ const run = shapeOf<Run>({
   number: optional(number),
 });
 
-const success = { mark: text, atMs: number, round: optional(round) };
+const success = { mark: text, atMs: number, round };
 
 const rounds = shapeOf<Rounds>({
   heard: mapOf(text),
@@ -103,9 +103,8 @@ const record = shapeOf<JobRecord>({
   last: optional(run),
   first: number,
   next: number,
-  // Version 0.2.0 stored neither.
-  skips: optional(listOf(number)),
-  skipped: optional(number),
+  skips: listOf(number),
+  skipped: number,
   notices: listOf(
     shapeOf<JobNotice>({ job: text, run: text, event: text, message: text, at: text }),
   ),

@@ -223,6 +223,7 @@ describe("records of 0.2.0", () => {
       });
       records.set(key, JSON.stringify(old));
     }
+    bench.beforeMigration = () => Promise.resolve();
     await bench.changeMaster();
   }
 

@@ -5,7 +5,7 @@ import { begin, blankRun, decidedOf, leaveOut, partsFor } from "./begin";
 import type { JobState, Rounds, Success, WaitingRound } from "./job-state";
 import type { Round, Run } from "./run";
 import type { JobsState } from "./state";
-import { roundOf, successesAfter } from "./successes";
+import { successesAfter } from "./successes";
 
 /** Leaves room for the longest backfill, and for the schedule's rounds meanwhile. */
 const roundsKept = 2 * jobLimits.waiting;
@@ -76,16 +76,15 @@ function followRounds(state: JobsState, job: JobState, spec: JobSpec, at: Instan
   }
 }
 
-/** A master of 0.2.0 keeps only `followed`, and each of its runs stands for all rounds before it. */
+/** Each run that the job has had without rounds stands for all rounds before it. */
 function roundsOf({ record }: JobState): Rounds {
-  const followed = JSON.stringify(record.followed);
-  if (record.rounds?.followed !== followed)
-    record.rounds = { followed, heard: { ...record.followed }, waiting: [] };
+  const { followed } = record;
+  record.rounds ??= { followed: JSON.stringify(followed), heard: { ...followed }, waiting: [] };
   return record.rounds;
 }
 
 /**
- * Notes which successes the run for this round uses up: for later runs by hand, for a master of 0.2.0,
+ * Notes which successes the run for this round uses up: for later runs by hand,
  * and for the day when the parents' roots differ.
  */
 function noteFollowed(
@@ -96,7 +95,7 @@ function noteFollowed(
 ): void {
   for (const parent of spec?.after ?? []) {
     const last = state.jobs.get(parent)?.storedSuccess;
-    if (last && (isBeside(state, round, parent) || !findRound(rounds, roundOf(parent, last))))
+    if (last && (isBeside(state, round, parent) || !findRound(rounds, last.round)))
       record.followed[parent] = last.mark;
   }
   rounds.followed = JSON.stringify(record.followed);
@@ -114,7 +113,7 @@ function hear(state: JobsState, job: JobState, { spec, rounds, parent }: Hearing
     rounds.heard[parent] = success.mark;
     state.changed(job);
     if (heard === undefined && success.atMs < decidedOf(job.record, spec)) continue;
-    const round = roundOf(parent, success);
+    const { round } = success;
     const known = findRound(rounds, round);
     if (known) known.done.push(parent);
     else rounds.waiting.push({ round, done: [parent] });
@@ -151,7 +150,7 @@ function unmetParent(
     const lack = `run ${round.run} of job '${round.job}' does not trigger job '${parent}'`;
     const { record, storedSuccess } = state.jobs.get(parent) ?? {};
     const { success, failures = 0 } = record ?? {};
-    if (!success || failures > 0 || isOvertaken(state, round, parent, success))
+    if (!success || failures > 0 || isOvertaken(state, round, success))
       return `${lack}, whose latest run must have succeeded before this one`;
     const isFresh = storedSuccess !== undefined && isNews(job, spec, parent, storedSuccess);
     if (!isFresh && isBeside(state, round, parent))
@@ -161,7 +160,7 @@ function unmetParent(
 }
 
 /** Whether the success belongs to a later round that repeats this round's first job, perhaps right now. */
-function isOvertaken(state: JobsState, round: Round, parent: string, success: Success): boolean {
-  const { job } = roundOf(parent, success);
+function isOvertaken(state: JobsState, round: Round, success: Success): boolean {
+  const { job } = success.round;
   return success.atMs > round.nominalMs && state.lineage.reaches(job, round.job);
 }

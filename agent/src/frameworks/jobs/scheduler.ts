@@ -48,7 +48,6 @@ import { beginFollowing } from "./rounds";
 import { dueOf, type Run, viewRun } from "./run";
 import { JobsState } from "./state";
 import { renewStep, takeStep } from "./steps";
-import { addMissingRounds } from "./successes";
 import { takeStatus } from "./take-status";
 import { explainJob, troublesOf, viewJob } from "./views";
 
@@ -91,7 +90,6 @@ export class JobsScheduler {
   readonly oneOffs: OneOffPlacer;
   private readonly state: JobsState;
   private isLoaded = false;
-  private hasRounds = false;
   private stored: StoredItems<JobSpec> | undefined;
   private suppressed = false;
   private early: SchedulerEvent[] = [];
@@ -170,8 +168,6 @@ export class JobsScheduler {
       this.jobNamed(name).unread = why;
       state.agenda.touch(name);
     }
-    if (!this.hasRounds) for (const job of state.jobs.values()) addMissingRounds(state, job);
-    this.hasRounds = true;
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {

@@ -4,9 +4,8 @@
  * has stored that it heard. Thus a change of master neither loses nor repeats a round.
  */
 import { jobLimits } from "../../model/job";
-import { parseTime } from "../../lib/calendar/time";
 import type { JobState, Success } from "./job-state";
-import type { Round, Run } from "./run";
+import type { Run } from "./run";
 import type { JobsState } from "./state";
 
 export function noteSuccess(state: JobsState, job: JobState, run: Run, atMs: number): void {
@@ -44,37 +43,4 @@ function listOf(success: JobState["storedSuccess"]): Success[] {
   if (!success) return [];
   const { earlier = [], ...last } = success;
   return [...earlier, last];
-}
-
-/**
- * A master of 0.2.0 stores no rounds. Its successes and following runs are given the round of their
- * root's last success if they came after it, so a round that is under way at an upgrade goes on.
- */
-export function addMissingRounds(state: JobsState, job: JobState): void {
-  const { name, record } = job;
-  if (state.lineage.isAlone(name)) return;
-  const root = state.lineage.rootOf(name);
-  const begun = state.jobs.get(root)?.record.success;
-  const roundAt = (ms: number): Round | undefined =>
-    begun && begun.atMs <= ms ? roundOf(root, begun) : undefined;
-  const { success } = record;
-  if (success && !success.round && state.lineage.followersOf(name).length > 0) {
-    record.success = { ...success, round: roundAt(success.atMs) ?? roundOf(name, success) };
-    job.storedSuccess = record.success;
-    state.changed(job);
-  }
-  for (const run of record.open) {
-    const round = run.cause === "after" && !run.round && root !== name && roundAt(run.nominalMs);
-    if (!round) continue;
-    run.round = round;
-    state.changed(job);
-  }
-}
-
-/** Without a stored round, the mark tells it: it begins with the run's id, and that with its time. */
-export function roundOf(job: string, { round, mark }: Success): Round {
-  if (round) return round;
-  const [run = ""] = mark.split("/");
-  const time = run.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z.*/, "$1-$2-$3T$4:$5:$6Z");
-  return { job, run, nominalMs: parseTime(time) };
 }

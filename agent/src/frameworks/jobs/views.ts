@@ -7,7 +7,6 @@ import { nextTimes } from "../../lib/calendar/schedule";
 import { formatTime } from "../../lib/calendar/time";
 import { earlierRun } from "./begin";
 import { damagedSentence } from "./damaged";
-import { describeEnd } from "./end";
 import type { JobState } from "./job-state";
 import { undeliveredOf, undeliveredSentence } from "./outbox";
 import type { JobTrouble } from "./problems";
@@ -124,11 +123,10 @@ function outdatedSentence(job: string, { id }: Run): string {
   return `run ${id} repeats the job as it was before its last change: 'covey stop ${job} ${id}' ends it`;
 }
 
-/** A record of 0.2.0 has only the last run. */
 function lastFailure({ record: { last, failures, failure } }: JobState): Trouble | undefined {
-  if (failures === 0 || !last) return undefined;
+  if (failures === 0 || !last || failure === undefined) return undefined;
   return {
-    problem: failure ?? describeEnd(last),
+    problem: failure,
     brief: last.state === "failed" ? `its last run failed: ${last.message}` : undefined,
   };
 }

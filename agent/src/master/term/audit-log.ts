@@ -33,9 +33,6 @@ export class AuditLog {
   /** Grows with each change of the entries. */
   revision = 0;
   private readonly records: Records;
-  /** Masters of version 0.2.0 write here. Their entries move into the log. */
-  private readonly former: Records;
-  private formerNames: string[] = [];
   private index = new Map<string, PageSummary>();
   /** By id, the oldest first. */
   private readonly recent = new Map<string, StoredEntry[]>();
@@ -62,7 +59,6 @@ export class AuditLog {
     private readonly writer: Pick<DesiredWriter, "records" | "isHeld" | "settled" | "figures">,
   ) {
     this.records = writer.records("audit");
-    this.former = writer.records("activity");
     this.daily = every(clock, dayMs, () => {
       this.isPruneDue = true;
       this.resume();
@@ -183,10 +179,9 @@ export class AuditLog {
   }
 
   private async read(): Promise<void> {
-    const [summaries, ran, former] = await Promise.all([
+    const [summaries, ran] = await Promise.all([
       this.records.read("index/"),
       this.records.read("ran"),
-      this.former.read(""),
     ]);
     const sorted = [...summaries].sort(([a], [b]) => (a < b ? -1 : 1));
     this.index = new Map(
@@ -205,8 +200,6 @@ export class AuditLog {
       this.recent.set(id, entries);
       for (const entry of entries) this.changed(entry);
     }
-    for (const report of pages.readActivity(former)) this.place(this.dated(report));
-    this.formerNames = [...former.keys()];
     this.isRead = true;
   }
 
@@ -283,9 +276,6 @@ export class AuditLog {
   }
 
   private async prune(): Promise<void> {
-    for (const names of chunks(this.formerNames, recordLimits.changes))
-      await this.former.write(deletionOf(names));
-    this.formerNames = [];
     if (this.isPruneDue) {
       await this.records.write(new Map([["ran", String(this.ranMs())]]));
       await this.remove(pages.expiredPages(this.index, this.clock.wallMs(), this.ranMs()));

@@ -83,15 +83,6 @@ export function readPage(id: string, text: string | undefined, atMs: number): St
   return [{ ...gap, id: entryId(id, 0), atMs, text: said }];
 }
 
-/** The records of the activity that version 0.2.0 keeps, the oldest first. */
-export function readActivity(records: ReadonlyMap<string, string>): AuditReport[] {
-  return [...records.keys()]
-    .sort()
-    .map((name) => parsed(records.get(name) ?? ""))
-    .filter(isEntry)
-    .map(({ id, ...entry }) => ({ ...entry, key: id, outcome: "done" }));
-}
-
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -31,7 +31,7 @@ export const backupLimits = {
   pieceBytes: 1024 * 1024,
 } as const;
 
-/** `TIME-LINE-CAUSE`. `undo` is the state before a restore. */
+/** `TIME-LINE-CAUSE`. `undo` is the state before a restore or a migration. */
 export const backupIdPattern = /^\d{8}T\d{6}Z-[0-9a-f]{16}-(scheduled|manual|undo)$/;
 export type BackupCause = "scheduled" | "manual" | "undo";
 
