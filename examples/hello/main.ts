@@ -1,4 +1,4 @@
-import { Cluster, Health, Host } from "@covey/constructs";
+import { Cluster, Host } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 const app = new App();
@@ -10,9 +10,6 @@ cluster.addService("web", {
   image: "covey-demo-web:1", // or your own Dockerfile: Image.build("./app")
   command: ["sh", "-c", `${writePage} && exec httpd -f -h /www`],
   instances: Number(process.env["WEB_INSTANCES"] ?? 3),
-  cpus: 0.1,
-  memory: "32MiB",
   port: 80,
-  health: Health.http("/"),
 });
 app.synth();

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Health, Host } from "@covey/constructs";
+import { Cluster, Host } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import type { Construct } from "constructs";
 
@@ -37,10 +37,7 @@ class LabCluster extends TerraformStack {
     const web = cluster.addService("web", {
       image: `${lab.registry}/covey-demo-web:1`,
       instances: Number(process.env["WEB_INSTANCES"] ?? 6),
-      cpus: 0.1,
-      memory: "32MiB",
       port: 80,
-      health: Health.http("/"),
       command: [
         "sh",
         "-c",

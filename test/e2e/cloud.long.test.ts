@@ -54,7 +54,7 @@ it("the hosts are as strict as rented servers", async () => {
 });
 
 it("the tutorial leads from an empty folder to a restored database, with isolation", async () => {
-  const enforce = { from: "network: true", to: 'network: { isolation: "enforce" }' };
+  const enforce = { from: "voters: 3", to: 'voters: 3, network: { isolation: "enforce" }' };
   await reader.build([{ kind: "edit", file: "main.ts", ...enforce }]);
   expect((await reader.covey.json("status")).network).toMatchObject({ isolation: "enforce" });
   const program = await reader.type("cat main.ts");
@@ -67,7 +67,7 @@ it("the doctor finds no fault, and names the way to the API", async () => {
 });
 
 it("the cluster is encrypted, and the database replicates through the tunnel", async () => {
-  expect(await reader.type("cat main.ts")).toContain("encryption: true");
+  expect(await reader.type("cat main.ts")).not.toContain("encryption");
   await untilEncrypted();
   const received = async (): Promise<number> => {
     const each = await Promise.all(reader.lab.hosts.map((host) => receivedInTunnel(host)));

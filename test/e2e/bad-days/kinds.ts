@@ -151,7 +151,7 @@ const outOfMemory: Story = ({ release }) =>
 const neverHealthy: Story = ({ random, release }) => {
   const service = random.pick(["web", "worker"] as const);
   const how = random.pick(["crashes", "hangs"] as const);
-  const cue = how === "crashes" ? /cannot read its settings/ : /failed checks in a row/;
+  const cue = how === "crashes" ? /cannot read its settings/ : /nothing listens on port 80/;
   return flawed(`${service} ${how}`, release({ flaw: `${service} ${how}` }), correctCode(cue));
 };
 

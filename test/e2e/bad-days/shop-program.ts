@@ -1,6 +1,6 @@
 /** The program that `cdktf` runs, in a project with `settings.json` and the folder `app`. */
 import { readFileSync } from "node:fs";
-import { Cluster, Duration, ExistingCluster, Health, Host, Image, Size } from "@covey/constructs";
+import { Cluster, Duration, ExistingCluster, Host, Image, Size } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import { type Settings, shopPort, type Staging, stagingSetting } from "./shop";
 
@@ -12,13 +12,7 @@ const stack = new TerraformStack(app, stage);
 const args = { POSTGRES: images.client };
 const env = { STAGE: stage, SETTING: stage === "staging" ? stagingSetting : shop.setting };
 const migration = { command: ["sh", "/app/migrate.sh"], cpus: 0.5, timeout: Duration.hours(1) };
-const server = {
-  port: 80,
-  cpus: 0.5,
-  killGraceMs: 500,
-  // The test shares a few processors with all hosts.
-  health: Health.tcp({ timeoutMs: 5000, graceMs: 40_000 }),
-};
+const server = { port: 80, cpus: 0.5 };
 
 function addProduction(): void {
   const cluster = new Cluster(stack, "lab", {

@@ -1,7 +1,7 @@
 /** Writes the shop with the real constructs, as its owner would. */
 import { join } from "node:path";
 import * as covey from "@covey/constructs";
-import { Cluster, Constraint, Health, Host, Image, Size } from "@covey/constructs";
+import { Cluster, Constraint, Host, Image, Size } from "@covey/constructs";
 import { Construct } from "constructs";
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { demoImage, haproxyImage } from "../../../scripts/paths";
@@ -25,8 +25,6 @@ const on = (racks: string) => ({ constraints: [Constraint.like("rack", racks)] }
 const rackOf: Record<HostName, string> = { h1: "a", h2: "b", h3: "c" };
 /** No service shrinks during a run, so each container that stops does so because of an edit. */
 const downAfter = covey.Duration.hours(2);
-/** The test shares a few processors with all hosts. */
-const health = Health.tcp({ timeoutMs: 5000, graceMs: 60_000 });
 
 export function writeProduction(stack: Construct, shop: Shop, ground: Ground): void {
   const { scopes, clusterId, order } = shop.layout;
@@ -51,8 +49,6 @@ export function writeStaging(stack: Construct, shop: Shop, ground: Ground): void
     image: Image.build(ground.folder, { name: shop.names.image, args: { STAGE: "staging" } }),
     ports: [{ name: "main", port: 80, hostPort: stagingPort, public: true }],
     env: { HTTP_PORT: "80" },
-    killGraceMs: 0,
-    health,
   });
 }
 
@@ -93,7 +89,6 @@ function partsOf(cluster: Cluster, shop: Shop, ground: Ground, random: SeededRan
       env: { HTTP_PORT: `${ports.orders}` },
       secretEnv: { PGPASSWORD: database().password },
       links: { db: database() },
-      health,
       ...on("b"),
     }),
   );
@@ -112,8 +107,6 @@ function partsOf(cluster: Cluster, shop: Shop, ground: Ground, random: SeededRan
       port: 80,
       env: { HTTP_PORT: "80" },
       volumes: [volume().at("/data")],
-      killGraceMs: 500,
-      health,
     }),
   );
   const web = once(() =>
@@ -127,7 +120,6 @@ function partsOf(cluster: Cluster, shop: Shop, ground: Ground, random: SeededRan
       port: ports.web,
       env: anyOrder({ HTTP_PORT: `${ports.web}`, ORDERS: `http://orders:${ports.orders}` }),
       links: anyOrder({ orders: orders(), files: files() }),
-      health,
       ...on("c"),
     }),
   );
@@ -150,7 +142,6 @@ function partsOf(cluster: Cluster, shop: Shop, ground: Ground, random: SeededRan
       scale: { min: 1, max: 16, on: covey.Load.from("batch", "/backlog"), downAfter },
       files: { "/www/backlog": "16" },
       port: 80,
-      killGraceMs: 0,
     });
   return [database, orders, volume, files, web, balancer, job, batch];
 }

@@ -1,4 +1,4 @@
-import { ExistingCluster, Health, Image } from "@covey/constructs";
+import { ExistingCluster, Image } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 const stage = process.env["STAGE"] ?? "";
@@ -8,9 +8,7 @@ const app = new App();
 const cluster = new ExistingCluster(new TerraformStack(app, stage), "acme", { network: true });
 cluster.scope(stage).addService("web", {
   image: Image.build("./app", { args: { STAGE: stage } }),
-  memory: "32MiB",
   port: 80,
-  health: Health.http("/"),
   domains: [domain],
 });
 app.synth();

@@ -1,4 +1,4 @@
-import { Cluster, Health, Image } from "@covey/constructs";
+import { Cluster, Image } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import { hosts, https } from "./servers";
 
@@ -8,7 +8,7 @@ const cluster = new Cluster(new TerraformStack(app, "acme"), "acme", {
   network: { isolation: "enforce" },
 });
 cluster.addNodes("node", hosts);
-cluster.addLoadBalancer("front", { everywhere: true, address: "any", https, servesDomains: true });
+cluster.addLoadBalancer("front", { https });
 const db = cluster.addPostgres("db", { members: 1 });
 
 for (const name of ["prod", "staging"]) {
@@ -16,9 +16,9 @@ for (const name of ["prod", "staging"]) {
   const queue = stage.addValkey("queue", { members: 1 });
   const uses = { DATABASE_URL: db.addDatabase(name), REDIS_URL: queue };
   const secretEnv = { SECRET_KEY: stage.secretFor("django") };
-  const shop = { image: Image.build("./app"), cpus: 0.4, memory: "512MiB", uses, secretEnv };
+  const shop = { image: Image.build("./app"), uses, secretEnv };
   const migrate = stage.addJob("migrate", { ...shop, command: ["./manage.py", "migrate"] });
-  const web = { port: 8000, instances: 2, health: Health.tcp({ grace: "180s" }) };
+  const web = { port: 8000, instances: 2 };
   const domains = [`${name}.example.test`];
   stage.addService("web", { ...shop, ...web, domains, beforeUpdate: migrate });
   stage.addService("worker", { ...shop, command: ["python3", "work.py"], beforeUpdate: migrate });
