@@ -1,6 +1,5 @@
-import { spawnSync } from "node:child_process";
-import { appendFileSync, existsSync, mkdirSync, rmSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { moveIntoPlaceSync, replaceFileSync, type StatePlace, textOf } from "@covey/agent/files";
 import {
   joinKeyIn,
@@ -13,6 +12,7 @@ import { reasonOf } from "../../connection";
 import type { OperationContext } from "../../plugin";
 import { originOf } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey, type JoinKey } from "../keys/join-key";
+import { hideFromGit, refuseTracked } from "./git";
 import { protectState } from "./state-files";
 
 type Context = Pick<OperationContext, "diagnostics">;
@@ -24,13 +24,21 @@ type Context = Pick<OperationContext, "diagnostics">;
 export class RecoveryFiles {
   constructor(private readonly place: StatePlace) {}
 
+  /** @throws PluginError if git tracks the state or a recovery file */
   protectState({ diagnostics }: Context): void {
+    const { folder, file } = this.place;
+    refuseTracked(this.place);
     try {
       protectState(this.place);
+      const recovery = (existsSync(folder) ? readdirSync(folder) : []).filter((name) =>
+        name.endsWith(".tfstate.recovery"),
+      );
+      for (const one of [file ?? [], recovery.map((name) => join(folder, name))].flat())
+        hideFromGit(one);
     } catch (error) {
       diagnostics.warn(
         "Terraform's state may be readable by others",
-        `It holds the cluster's keys, and could not get mode 0600: ${reasonOf(error)}.`,
+        `It holds the cluster's keys, and could not get mode 0600 or be hidden from git: ${reasonOf(error)}.`,
       );
     }
   }
@@ -135,16 +143,4 @@ function write(file: string, text: string): void {
   const draft = `${file}.new`;
   rmSync(draft, { force: true });
   replaceFileSync(file, text, { draft, flag: "wx" });
-}
-
-/** Uses the clone's own list, because a changed .gitignore could change an image in mid-deploy. */
-function hideFromGit(file: string): void {
-  const cwd = dirname(file);
-  const git = (...words: string[]) =>
-    spawnSync("git", words, { cwd, encoding: "utf8", timeout: 10_000 });
-  // 0: it is ignored. 128 or none: there is no repository, or no git.
-  if (git("check-ignore", "--quiet", "--no-index", basename(file)).status !== 1) return;
-  const list = resolve(cwd, git("rev-parse", "--git-path", "info/exclude").stdout.trim());
-  mkdirSync(dirname(list), { recursive: true });
-  appendFileSync(list, `\n${recoveryFileName("*")}*\n`);
 }
