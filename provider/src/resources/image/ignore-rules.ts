@@ -57,6 +57,13 @@ export class IgnoreRules {
     return { isIgnored, matched };
   }
 
+  /** Whether an exception spells out the file's name, or its ending. */
+  keepsByName(path: string): boolean {
+    return this.rules.some(
+      ({ isException, pattern, matches }) => isException && !pattern.endsWith("*") && matches(path),
+    );
+  }
+
   /** Whether an exception could match something in this ignored folder. */
   mayKeepBelow(folder: string): boolean {
     return this.rules.some(({ isException, pattern }) => {

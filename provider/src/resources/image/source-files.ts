@@ -31,7 +31,7 @@ export interface SourceFiles {
 /** These hold the cluster's keys, and change with every deploy. */
 export const ofTerraform = /\.tfstate(\..*)?$|^\.terraform$|^cdktf\.out$/;
 
-/** @throws PluginError if there is no Dockerfile, a rule is wrong, or Terraform's state is among the files */
+/** @throws PluginError if there is no Dockerfile, a rule is wrong, or Terraform's state or a file of secrets is among the files */
 export function filesOf(source: Source): SourceFiles {
   const folder = resolve(source.folder);
   const dockerfile = resolve(folder, source.dockerfile ?? "Dockerfile");
@@ -47,7 +47,30 @@ export function filesOf(source: Source): SourceFiles {
   const entries = entriesBelow(folder, rules, "", undefined);
   const exposed = entries.find(({ path }) => ofTerraform.test(path.replace(/^.*\//s, "")));
   if (exposed) throw exposedState(source, exposed.path, ignoreFile, rules);
+  const secrets = entries.filter((one) => holdsSecrets(one) && !rules.keepsByName(one.path));
+  if (secrets.length > 0) throw exposedSecrets(source, secrets, ignoreFile);
   return { folder, dockerfile, rules, hasOwnRules, entries };
+}
+
+/** Packages ship files named `.env` too, which are not the user's. */
+function holdsSecrets({ path, kind }: Entry): boolean {
+  const isOfPackage = /(^|\/)(node_modules|vendor|site-packages)\//.test(path);
+  return kind === "file" && !isOfPackage && /(^|\/)\.env$|\.tfvars[^/]*$/.test(path);
+}
+
+function exposedSecrets(
+  { name }: Source,
+  files: readonly Entry[],
+  ignoreFile: string,
+): PluginError {
+  const lines = files.map(({ path }) => path.replaceAll(/^[!#]|[[\]*?\\]/g, "\\$&"));
+  const listed = (mark: string): string => lines.map((line) => `  ${mark}${line}`).join("\n");
+  return new PluginError(
+    `Image '${name}' could get a file of secrets`,
+    `Such files usually hold passwords, and every node and backup would have them. To keep them out, add this to the end of ${ignoreFile}:\n\n${listed("")}\n\n` +
+      `If they hold no secret and the image needs them, add this instead:\n\n${listed("!")}`,
+    ["folder"],
+  );
 }
 
 function rulesIn(file: string, { name }: Source): IgnoreRules {

@@ -139,6 +139,27 @@ it.each([
   await expect(hash()).resolves.toMatch(/^[0-9a-f]{32}$/);
 });
 
+it.each([
+  [".env", ""],
+  ["#api/.env", ""],
+  ["secrets.auto.tfvars.json", ""],
+  ["src/terraform.tfvars", "*\n!src\n!src/*\n"],
+])("%s is refused until a line keeps it out, or names it", async (path, rules) => {
+  write({ [path]: "PASSWORD=1", ".dockerignore": rules });
+  const { detail } = (await hash().catch((error: unknown) => error)) as { detail: string };
+  const [, without, , within] = detail.split("\n\n");
+  const isBuiltWith = (lines = ""): boolean => {
+    write({ ".dockerignore": rules + lines });
+    return filesOf({ name: "app", folder, ...none }).entries.some((one) => one.path === path);
+  };
+  expect([isBuiltWith(without), isBuiltWith(within)]).toEqual([false, true]);
+});
+
+it("a package's .env, an example and a virtual environment are no secrets", async () => {
+  write({ "node_modules/psl/.env": "", ".env.example": "", ".env/bin/python": "" });
+  await expect(hash()).resolves.toMatch(/^[0-9a-f]{32}$/);
+});
+
 it("a missing Dockerfile is named", async () => {
   await expect(hash({ dockerfile: "other" })).rejects.toMatchObject({
     detail: expect.stringContaining(`${folder}/other does not exist`) as string,
