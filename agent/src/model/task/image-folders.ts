@@ -51,6 +51,11 @@ function isBetween(parent: string, path: string, folder: string): boolean {
   return path !== parent && isWithin(parent, path) && isWithin(path, folder);
 }
 
+/** Whether nobody expects the files of this folder to last. */
+export function isScratchByName(folder: string): boolean {
+  return /^(\/var)?\/(tmp|run)(\/|$)|^\/var\/(cache|log)(\/|$)/.test(folder);
+}
+
 /** The size in the lines that Covey proposes. A volume grows when its size is raised. */
 const proposedSize = "10GiB";
 
@@ -95,9 +100,14 @@ export function folderRefusalOfTask(
   return folderCheck && folderRefusal(declared, { ...task, name, scratch: folderCheck.scratch });
 }
 
+interface NodeMount {
+  readonly source: string;
+  readonly readOnly?: boolean | undefined;
+}
+
 /** Whether a container writes to a Docker volume, whose data only its own node may have. */
 export function writesDockerVolume(task: {
-  readonly container?: Pick<NonNullable<TaskSpec["container"]>, "volumes"> | undefined;
+  readonly container?: { readonly volumes?: readonly NodeMount[] | undefined } | undefined;
 }): boolean {
   const { volumes = [] } = task.container ?? {};
   return volumes.some(({ source, readOnly }) => !readOnly && !source.startsWith("/"));

@@ -5,7 +5,7 @@ import { UsageError } from "../../../cli/usage-error";
 import type { Member } from "./member";
 import { type Context, isWithin, pathFrom } from "./context";
 import { grouped } from "../grouped";
-import { usualPorts } from "./known-images";
+import { usualPorts, usualVolumes } from "./known-images";
 import type { Build, Service } from "./load/model";
 import type { ImageFacts } from "./local-docker";
 import { Labels } from "./names";
@@ -51,7 +51,7 @@ export class Images {
     const image = stage?.base ?? service.image?.text ?? "";
     const base = this.context.docker.image(image) ?? {
       ports: usualPorts(image),
-      volumes: [],
+      volumes: usualVolumes(image),
       check: [],
     };
     if (!stage) return base;

@@ -71,6 +71,35 @@ export function runsStore({ image, entrypoint, command = [] }: Service): boolean
   );
 }
 
+/** The `VOLUME`s of well-known images. Other makers' images of the same name, such as Bitnami's, differ. */
+const declared: readonly (readonly [RegExp, ...string[]])[] = [
+  [/^(?:mysql|mariadb|mysql\/mysql-server)$/, "/var/lib/mysql"],
+  [/^mongo$/, "/data/db", "/data/configdb"],
+  [/^(?:redis|valkey\/valkey|minio\/minio)$/, "/data"],
+  [/^rabbitmq$/, "/var/lib/rabbitmq"],
+  [/^clickhouse(?:\/clickhouse-server)?$/, "/var/lib/clickhouse"],
+  [/^couchdb$/, "/opt/couchdb/data"],
+  [/^cassandra$/, "/var/lib/cassandra"],
+  [/^neo4j$/, "/data", "/logs"],
+  [/^zookeeper$/, "/data", "/datalog", "/logs"],
+];
+const onPostgres = /^(?:postgres|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb)$/;
+
+/** For an image that this machine's Docker lacks. */
+export function usualVolumes(image: string): string[] {
+  const [name = "", tag = ""] = image
+    .replace(/@.*/, "")
+    .replace(/^(?:(?:docker|quay)\.io\/)?(?:library\/)?/, "")
+    .split(":");
+  if (!onPostgres.test(name)) {
+    const [, ...paths] = declared.find(([names]) => names.test(name)) ?? [];
+    return paths;
+  }
+  // The path has changed with version 18. A tag without a number means the latest.
+  const major = Number((/pg(\d+)/.exec(tag) ?? /^(\d+)/.exec(tag))?.[1] ?? Infinity);
+  return [major < 18 ? "/var/lib/postgresql/data" : "/var/lib/postgresql"];
+}
+
 /** The paths at which it keeps data although it has no `VOLUME`. */
 export function undeclaredData(image: string): string[] {
   const name = plainName(image);

@@ -1,9 +1,10 @@
 /** Decides what each mount of one service becomes. Whatever a container may write must be kept. */
 import { isAbsolute, resolve } from "node:path";
+import { isScratchByName, plainFolder } from "../../../../model/task/image-folders";
 import { provisionLimits } from "../../../../model/task/limits";
 import { type Context, isGlobal, isWithin, pathFrom } from "../context";
 import type { Images } from "../images";
-import { undeclaredData } from "../known-images";
+import { isCache, undeclaredData } from "../known-images";
 import type { Mount } from "../load/model";
 import type { Member } from "../member";
 import type { Found } from "../survey";
@@ -26,29 +27,37 @@ const onlyRead = {
 const isBuildOutput = /\/(?:node_modules|vendor|\.?venv|target|dist|build|\.next)$/;
 
 export function fatesOf(context: Context, member: Member, images: Images): Fate[] {
-  const { service, isJob } = member;
-  const given = service.volumes.map((mount) => fateOf(context, member, mount, images));
-  // Docker makes an anonymous volume for each VOLUME of the image, and Compose keeps it.
-  const ofImage = (
-    isJob
-      ? []
-      : [
-          ...new Set([
-            ...images.factsOf(service).volumes,
-            ...undeclaredData(service.image?.text ?? ""),
-          ]),
-        ]
-  )
-    .filter((target) => !service.volumes.some((one) => isWithin(one.target, target)))
-    .map((target) => anonymous(member, { target, readOnly: false }));
+  const given = member.service.volumes.map((mount) => fateOf(context, member, mount, images));
+  const ofImage = member.isJob ? [] : unmounted(member, images);
   return [...given, ...ofImage].map((fate) => {
     const { target } = fate.mount;
     const isShield =
       ["named", "anonymous"].includes(fate.origin) &&
       isBuildOutput.test(target) &&
       given.some(({ kind, mount }) => kind === "image" && isWithin(mount.target, target));
-    return isShield ? { ...as(fate, "none"), note: "the image has this folder" } : fate;
+    return isShield ? { ...as(fate, "scratch"), note: "the image has this folder" } : fate;
   });
+}
+
+/**
+ * Docker makes an anonymous volume for each VOLUME of the image, and Compose keeps it. Only a mount at
+ * exactly that path prevents it: the anonymous volume lies over the mount of a parent folder.
+ */
+function unmounted(member: Member, images: Images): Fate[] {
+  const { service } = member;
+  const targets = service.volumes.map(({ target }) => plainFolder(target));
+  const parentOf = (path: string) => targets.find((one) => isWithin(one, path));
+  const paths = [
+    ...images.factsOf(service).volumes.map(plainFolder),
+    ...undeclaredData(service.image?.text ?? "").filter((path) => parentOf(path) === undefined),
+  ];
+  return [...new Set(paths)]
+    .filter((target) => !targets.includes(target))
+    .map((target) => {
+      const parent = parentOf(target);
+      const note = `the image has this VOLUME, so its files are not in the mount at ${parent}`;
+      return { ...anonymous(member, { target, readOnly: false }), ...(parent && { note }) };
+    });
 }
 
 /** The prop `files` has limits, and cannot be in a volume. What it cannot hold becomes a volume. */
@@ -111,7 +120,8 @@ function ofVolume({ project }: Context, member: Member, mount: Mount): Fate {
 function anonymous({ service }: Member, mount: Fate["mount"]): Fate {
   const fate = { mount, origin: "anonymous", source: `${service.name}:${mount.target}` } as const;
   if (!isGlobal(service) && (service.deploy.replicas ?? 1) <= 1) return { ...fate, kind: "volume" };
-  const todo = "each instance loses these files at a restart: mount a volume with members";
+  if (isCache(service) || isScratchByName(mount.target)) return { ...fate, kind: "scratch" };
+  const todo = `to keep each instance's files, mount a volume with members; if they may be lost, add scratch: [${JSON.stringify(mount.target)}]`;
   return { ...fate, kind: "none", todo };
 }
 

@@ -87,6 +87,60 @@ describe("a writable mount keeps its writes", () => {
   });
 });
 
+describe("each VOLUME of an image gets its line", () => {
+  const mountsOf = (service: object): string[] =>
+    imported({ db: service }, { volumes: { own: {} } })
+      .of("db")
+      .match(/(?<=\.at\(")[^"]*/g) ?? [];
+
+  test("the mount of a parent folder does not cover it", () => {
+    machine.images = { [image]: { Volumes: { "/data/db": {}, "/logs/": {} } } };
+    machine.answers = {
+      ps: "c1",
+      container: JSON.stringify([
+        {
+          Config: { Labels: { "com.docker.compose.service": "db" } },
+          State: { Running: false },
+          Mounts: [{ Destination: "/data/db", Name: "f00d" }],
+        },
+      ]),
+    };
+    const db = mounting("own:/data", "./logs:/logs");
+    expect(mountsOf(db)).toEqual(["/data", "/logs", "/data/db"]);
+    expect(imported({ db }, { volumes: { own: {} } }).todos("data")).toEqual([
+      expect.stringContaining("--docker-volume f00d"),
+    ]);
+  });
+
+  test.each([
+    ["postgres:17", "/dumps", ["/var/lib/postgresql/data"]],
+    ["postgres:9.6-alpine", "/var/lib/postgresql", ["/var/lib/postgresql/data"]],
+    ["docker.io/library/postgres:17@sha256:ab", "/var/lib/postgresql/data/", []],
+    ["timescale/timescaledb:2.19.0-pg18", "/dumps", ["/var/lib/postgresql"]],
+    ["postgres", "/var/lib/postgresql", []],
+    ["mongo:7", "/data", ["/data/db", "/data/configdb"]],
+    ["bitnami/redis:7", "/bitnami", []],
+    ["elasticsearch:8", "/usr/share/elasticsearch", []],
+  ])("without Docker, %s with a volume at %s also gets %j", (name, target, more) => {
+    expect(mountsOf({ image: name, volumes: [`own:${target}`] }).slice(1)).toEqual(more);
+  });
+
+  test("the image's code and packages are scratch", () => {
+    const web = { build: "app", volumes: ["./app:/app"] };
+    const files = { "app/Dockerfile": "FROM x\nCOPY . /app\nVOLUME /app /app/vendor /app/up" };
+    const text = imported({ web }, {}, files).of("web");
+    expect(text).toContain('scratch: ["/app/vendor", "/app"]');
+    expect(text).toContain('.at("/app/up"');
+  });
+
+  test("with several instances only a temporary folder is scratch, and the deploy refuses the rest", () => {
+    machine.images = { [image]: { Volumes: { "/tmp": {}, "/uploads": {} } } };
+    const { of, todos } = imported({ web: { image, deploy: { replicas: 2 } } });
+    expect(of("web")).toMatch(/(?<!add )scratch: \["\/tmp"\]/);
+    expect(todos("volumes")).toEqual([expect.stringContaining('add scratch: ["/uploads"]')]);
+  });
+});
+
 describe("what was shared stays shared", () => {
   const paths = fc.array(fc.constantFrom("a", "ab", "..a"), { minLength: 1, maxLength: 3 });
   const mounts = fc.array(

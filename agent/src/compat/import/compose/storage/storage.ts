@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import type { Expression, Fields, Value } from "../../../../contract/text/typescript";
 import { filled, method, size, verbatim } from "../../../../contract/text/typescript";
 import { containerPatterns } from "../../../../model/task/container";
+import { plainFolder } from "../../../../model/task/image-folders";
 import { taskLimits } from "../../../../model/task/limits";
 import { type Context, isGlobal, isWithin, mebibytesOf } from "../context";
 import { grouped } from "../../grouped";
@@ -27,7 +28,7 @@ export class Storage {
   constructor(
     private readonly context: Context,
     members: readonly Member[],
-    images: Images,
+    private readonly images: Images,
     withSecrets: ReadonlySet<Member>,
   ) {
     this.fates = withoutMountsInSecrets(sharedFates(context, members, images), withSecrets);
@@ -71,6 +72,7 @@ export class Storage {
     const files = filled(filesOf(this.context, member, this.fates.get(member) ?? []));
     return {
       volumes: filled(own.map((one) => this.mountOf(one))),
+      scratch: filled(this.scratchOf(member)),
       files: files && verbatim(files),
     };
   }
@@ -97,6 +99,14 @@ export class Storage {
       tmpfsOptions: byTarget((mount) => filled(tmpfsOptionsOf(member, mount))),
       volumes: filled(volumes),
     };
+  }
+
+  /** A deploy refuses a `VOLUME` that is neither mounted nor in this list. */
+  private scratchOf(member: Member): string[] {
+    const declared = member.isJob ? [] : this.images.factsOf(member.service).volumes;
+    return [...this.of(member, "scratch"), ...this.of(member, "image")]
+      .map(({ mount }) => plainFolder(mount.target))
+      .filter((target) => declared.map(plainFolder).includes(target));
   }
 
   private noteMounts(member: Member): void {
