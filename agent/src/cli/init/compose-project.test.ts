@@ -50,13 +50,15 @@ test("--compose finds the parent's project, and leaves existing programs alone",
 test("--compose imports for the network of the cluster that it writes for machines", async () => {
   folder.put("compose.yaml", "");
   await folder.init("--compose", "root@10.0.0.1");
-  expect(folder.text("main.ts")).toContain("network: true");
+  expect(folder.text("main.ts")).toContain("{ voters: 1 }");
   expect(folder.text("compose.ts")).toBe("services of . on a network");
 });
 
 test.each([
   ["{ voters: 1 }", ["root@10.0.0.1"], "services of ."],
   ["{ voters: 1, network: true }", [], "services of . on a network"],
+  ['{ voters: 1 }).addNode("a", Host.ssh("a")', [], "services of . on a network"],
+  ['{ encryption: false }).addNode("a", Host.ssh("a")', [], "services of ."],
 ])(
   "--compose follows an existing cluster with %s, not the hosts %j",
   async (props, hosts, text) => {

@@ -64,7 +64,7 @@ export function planCompose(
       ? [`in ${program}, import { addServices } from "./compose.js", and call addServices(cluster)`]
       : [];
   const ignoring = project.builds.map((folder) =>
-    planIgnoreFile(around, { folder }, program, [file, "*.tfvars*"]),
+    planIgnoreFile(around, { folder }, program, [file]),
   );
   return [own, { files: {}, lines: advice }, ...ignoring];
 }

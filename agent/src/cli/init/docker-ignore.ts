@@ -1,10 +1,11 @@
 import { basename } from "node:path";
-import { isUtf16 } from "./dockerfile";
+import { planIgnored } from "./ignore-file";
 import type { OwnApp } from "./own-app";
 import type { Step, Surroundings } from "./surroundings";
 
 const ofProject = ["*.tfstate*", "cdktf.out", ".terraform", "cdktf.json", "cdktf.log"];
-const heading = "# Covey's project. Terraform's state holds the cluster's keys.";
+/** A build refuses these files, because they usually hold passwords. */
+const ofSecrets = ["**/*.tfvars*", "**/.env"];
 
 /**
  * Keeps a project that lies in the build's folder out of the image. Otherwise `COPY . .` would copy
@@ -20,7 +21,7 @@ export function planIgnoreFile(
   const own = `${app.folder}/Dockerfile.dockerignore`;
   // Covey and BuildKit prefer that file. The user's own build with the legacy builder never reads it.
   const steps = [...(around.has(own) ? [own] : []), `${app.folder}/.dockerignore`].map((file) =>
-    planLines(around, file.replace(/^\.\//, ""), wanted),
+    planIgnored(around, file.replace(/^\.\//, ""), wanted, "the image"),
   );
   return {
     files: Object.fromEntries(steps.flatMap(({ files }) => Object.entries(files))),
@@ -28,52 +29,15 @@ export function planIgnoreFile(
   };
 }
 
-function planLines(around: Surroundings, file: string, wanted: readonly string[]): Step {
-  const text = wanted.length === 0 ? undefined : around.read(file);
-  const present = patternsIn(text ?? "");
-  const missing = wanted.filter((pattern) => !present.includes(plain(pattern)));
-  if (missing.length === 0) return { files: {}, lines: [] };
-  const list = missing.join(", ");
-  // Writing it back would damage the bytes that could not be read.
-  if (text !== undefined && (isUtf16(text) || text.includes("\uFFFD")))
-    return {
-      files: {},
-      lines: [`${file} is unchanged, because it is not UTF-8: save it as UTF-8, and add ${list}`],
-    };
-  const verb = text === undefined ? `wrote ${file} with` : `added to ${file}:`;
-  return {
-    files: { [file]: appended(text ?? "", [heading, ...missing]) },
-    lines: [`${verb} ${list}; they must stay out of the image`],
-  };
-}
-
 function patternsFor(
-  { folder }: Surroundings,
+  { folder, has }: Surroundings,
   app: Pick<OwnApp, "folder">,
   program: string,
 ): string[] {
+  const secrets = has(`${app.folder}/.env`) ? ofSecrets : [];
   // The slash keeps a name that starts with # from being a comment. It would not disarm a !.
-  if (app.folder === "..") return [`/${basename(folder).replaceAll(/^!|[[\]*?\\]/g, "\\$&")}`];
-  if (app.folder !== ".") return [];
-  return [...ofProject, ...(program === "" ? [] : [program]), "node_modules"];
-}
-
-/** Only those after the last exception count, because an exception may bring any file back. */
-function patternsIn(text: string): string[] {
-  const lines = text.split("\n").map((line) => line.trim());
-  const lastException = lines.map((line) => line.startsWith("!")).lastIndexOf(true);
-  return lines
-    .slice(lastException + 1)
-    .filter((line) => !line.startsWith("#"))
-    .map(plain);
-}
-
-function plain(pattern: string): string {
-  return pattern.replaceAll(/^(?:\*\*|\.)?\/|\/$/g, "");
-}
-
-function appended(text: string, lines: readonly string[]): string {
-  const newline = text.includes("\r\n") ? "\r\n" : "\n";
-  const gap = text === "" ? "" : newline.repeat(text.endsWith("\n") ? 1 : 2);
-  return `${text}${gap}${lines.join(newline)}${newline}`;
+  if (app.folder === "..")
+    return [`/${basename(folder).replaceAll(/^!|[[\]*?\\]/g, "\\$&")}`, ...secrets];
+  if (app.folder !== ".") return secrets;
+  return [...ofProject, ...ofSecrets, ...(program === "" ? [] : [program]), "node_modules"];
 }

@@ -1,5 +1,10 @@
 import fc from "fast-check";
-import { exposedBy } from "./dockerfile";
+import { type Exposed, stageOf } from "./dockerfile";
+
+function exposedBy(text: string): Exposed {
+  const { ports, unread } = stageOf(text, undefined, new Map());
+  return { ports, unread };
+}
 
 const portsOf = (text: string): string =>
   exposedBy(text)

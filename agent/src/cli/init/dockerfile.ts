@@ -41,12 +41,7 @@ type Given = ReadonlyMap<string, string>;
 
 type Lookup = (name: string) => string | undefined;
 
-/** The ports that the last stage exposes. The file does not list a base image's ports. */
-export function exposedBy(dockerfile: string): Exposed {
-  return exposedIn(findStage(instructionsOf(plainText(dockerfile)), undefined, new Map()));
-}
-
-/** The result of a build with this target and these arguments. */
+/** The result of a build with this target and these arguments. The file does not list what a base image declares. */
 export function stageOf(
   dockerfile: string,
   target: string | undefined,

@@ -14,9 +14,9 @@ it.each(["", "shop", "*.example.org", 'a".org'])("refuses the domain '%s'", (typ
   expect(() => domainOf(typed)).toThrow("must be a domain");
 });
 
-it("writes a program that prints the domain's address", () => {
+it("writes a program whose service has the domain", () => {
   const wish = { name: "shop", engine: "cdktf", machines: [], taken: [] } as const;
   expect(programOf({ ...wish, domain: "a.org" })).toMatch(
-    /TerraformOutput, .*const web = .*everywhere: true.*domains: \["a.org"\].*front.url\(\)/s,
+    /addLoadBalancer\("front"\);.*addService\("web", .*domains: \["a.org"\],\n\}/s,
   );
 });

@@ -14,18 +14,14 @@ describe("in an empty folder", () => {
     const { code, out } = await folder.init(...hosts);
     expect(code).toBe(0);
     expect(folder.names.sort()).toEqual(written);
-    expect(folder.text("main.ts")).toBe(`import { Cluster, Health, Host } from "covey";
+    expect(folder.text("main.ts")).toBe(`import { Cluster, Host } from "covey";
 import { App, TerraformStack } from "cdktf";
 
 const app = new App();
 const stack = new TerraformStack(app, "my-shop");
 
 // 3 nodes elect the master: 1 of them may fail.
-// \`encryption\` needs UDP port 7443 open between the nodes.
-// \`network\` gives each container an address in 10.216.0.0/14, so a link carries every port.
-// Other machines reach only SSH, the API, load balancers and ports with \`public: true\`.
-// \`prepare\` installs missing Docker, nftables, rsync and WireGuard, and opens an active ufw or firewalld.
-const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan", firewall: true, encryption: true, network: true, prepare: true });
+const cluster = new Cluster(stack, "my-shop", { voters: 3 });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
   1: Host.ssh("root@10.0.0.1"),
@@ -36,11 +32,8 @@ cluster.addNodes("node", {
 // Other services find it as web.service.consul.
 cluster.addService("web", {
   image: "nginx:stable",
-  instances: 3,
-  cpus: 0.1,
-  memory: "128MiB",
   port: 80,
-  health: Health.http("/"),
+  instances: 3,
 });
 
 app.synth();
@@ -55,7 +48,6 @@ app.synth();
     expect(
       folder.text("main.ts").match(/\d: Host\.local\(\{ address: "10\.207\.[123]\.1" \}\)/g),
     ).toHaveLength(3);
-    expect(folder.text("main.ts")).not.toContain("mesh");
   });
 
   test.each([
@@ -181,7 +173,7 @@ describe("hosts as people type them", () => {
     [["10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4"], 3, /4 nodes .*3 of them elect/],
   ])("%j have %i voters", async (machines, voters, why) => {
     const { out } = await folder.init(...machines);
-    expect(folder.text("main.ts")).toContain(`{ voters: ${voters}, `);
+    expect(folder.text("main.ts")).toContain(`{ voters: ${voters} }`);
     expect(out).toMatch(why);
   });
 
@@ -262,13 +254,27 @@ describe("in a project that exists", () => {
   test("a program of the user's stays, and it says what to add to it", async () => {
     folder.put("cdktf.json", '{"language":"typescript","app":"npx ts-node src/infra.ts"}');
     folder.put("src/infra.ts", 'import { App } from "cdktf";');
-    folder.put(".gitignore", "node_modules\n");
     const before = { ...folder.files };
     const { out } = await folder.init();
     expect(folder.files).toMatchObject(before);
     expect(folder.names).not.toContain("main.ts");
     expect(out).toMatch(/src\/infra\.ts is unchanged; .*add this.*\n\n {2}import \{ Cluster/);
-    expect(out).toMatch(/\.gitignore is unchanged.*\n {2}cdktf\.out\/\n/);
+  });
+
+  test.each([
+    ["/node_modules\n.env\n", "cdktf.out/ cdktf.log *.tfstate* *.tfvars*"],
+    ["\uFEFF!.env\r\n*.tfstate* \r\nnode_modules\r\n", "cdktf.out/ cdktf.log *.tfvars*"],
+    [
+      "# *.tfvars*\n*.tfstate\n  cdktf.log\n.env.local",
+      "node_modules/ cdktf.out/ cdktf.log *.tfstate* *.tfvars* .env",
+    ],
+  ])("its .gitignore %j gets %s, once", async (text, missing) => {
+    folder.put(".gitignore", text);
+    await folder.init();
+    await folder.init();
+    const after = folder.text(".gitignore");
+    expect(after.startsWith(text)).toBe(true);
+    expect(after.slice(text.length).match(/^[^#\s]+/gm)).toEqual(missing.split(" "));
   });
 
   test("of hosts that its program lacks it says what to add, and of others nothing", async () => {
@@ -289,7 +295,8 @@ describe("in a project that exists", () => {
     const { out } = await folder.init("10.0.0.1", "10.0.0.2", "10.0.0.3");
     const named = [...out.matchAll(/line (\d+): set (\w+): 3/g)];
     expect(named.map(([, , name]) => name)).toEqual(["voters", "members", "instances"]);
-    for (const [, line, name] of named) expect(lines[Number(line) - 1]).toContain(`${name}: 1,`);
+    for (const [, line, name] of named)
+      expect(lines[Number(line) - 1]).toMatch(new RegExp(`${name}: 1\\b`));
     expect((await folder.init("10.0.0.1", "10.0.0.2")).out).not.toContain("raise");
   });
 

@@ -11,18 +11,14 @@ const service = (): string =>
   /addService\("web", \{\n(.*?)\n\}\)/s.exec(folder.text("main.ts"))![1]!;
 const patterns = (name: string): string[] => folder.text(name).match(/^[^#\s].*/gm) ?? [];
 
-test("the program builds the Dockerfile, with its port and enough memory", async () => {
+test("the program builds the Dockerfile, with its port", async () => {
   folder.put("app/Dockerfile", dockerfile);
   const { out } = await folder.init();
   expect(out).toContain("a web service from ./app/Dockerfile");
-  expect(folder.text("main.ts")).toContain('{ Cluster, Health, Host, Image } from "covey"');
+  expect(folder.text("main.ts")).toContain('{ Cluster, Host, Image } from "covey"');
   expect(service()).toBe(`  image: Image.build("./app"),
-  instances: 3,
-  cpus: 0.25,
-  memory: "256MiB",
-  memoryLimit: "1GiB",
   port: 8000,
-  health: Health.tcp({ grace: "1m" }),`);
+  instances: 3,`);
   expect(Object.keys(folder.files).filter((name) => name.includes("dockerignore"))).toEqual([]);
 });
 
@@ -52,27 +48,58 @@ test("of several ports the first of TCP is the main one", async () => {
     { name: "main", port: 80 },
     { name: "tcp-9090", port: 9090 },
     { name: "udp-53", port: 53, protocol: "udp" },
+  ],`);
+});
+
+test.each([
+  ["22 3000", 3000, /port 3000, the likeliest for HTTP/],
+  ["443 9100 80", 80, /port 80, the likeliest for HTTP/],
+  ["22 7777 5432", 7777, /port 7777, the likeliest for HTTP/],
+  ["22 2222", 22, /port 22, which is rarely plain HTTP/],
+])("of EXPOSE %s the domain leads to %i, and it says so", async (ports, port, note) => {
+  folder.put("Dockerfile", `FROM x\nEXPOSE ${ports}`);
+  expect((await folder.init("--domain", "git.example.org")).out).toMatch(note);
+  expect(service()).toContain(`{ name: "main", port: ${port} }`);
+});
+
+test("a VOLUME gets a volume and one instance, and a temporary one is scratch", async () => {
+  folder.put("Dockerfile", `${dockerfile}ENV TOP=/srv\nVOLUME ["$TOP/files/", "/tmp", "$OTHER"]`);
+  expect((await folder.init()).out).toContain("a volume keeps VOLUME /srv/files of ./Dockerfile");
+  expect(service()).toBe(`  image: Image.build("."),
+  port: 8000,
+  volumes: [
+    cluster.addVolume("web-files", { size: "10GiB" }).at("/srv/files", { copyFromImage: true }),
   ],
-  health: Health.tcp(`);
+  scratch: ["/tmp"],`);
+});
+
+test("the .env of an app in a subfolder stays out of its image, unless a line keeps it", async () => {
+  folder.put("app/Dockerfile", dockerfile);
+  folder.put("app/.env", "");
+  await folder.init();
+  expect(patterns("app/.dockerignore")).toEqual(["**/*.tfvars*", "**/.env"]);
+  folder.put("app/.dockerignore", "!.env\n");
+  await folder.init();
+  expect(patterns("app/.dockerignore")).toEqual(["!.env", "**/*.tfvars*"]);
 });
 
 test.each([
   ["FROM x", "// The Dockerfile names no port"],
   ["FROM x\nEXPOSE 53/udp", '{ name: "main", port: 53, protocol: "udp" }'],
-])("%j gets no check, and cannot have a domain", async (text, expected) => {
+])("%j cannot have a domain", async (text, expected) => {
   folder.put("Dockerfile", text);
   const { code, error } = await folder.init("--domain", "shop.example.org");
   expect([code, error]).toEqual([2, expect.stringContaining("exposes no TCP port")]);
   expect(folder.names).toEqual(["Dockerfile"]);
   await folder.init();
   expect(service()).toContain(expected);
-  expect(folder.text("main.ts")).not.toContain("Health");
 });
 
 describe("a project inside the build's folder", () => {
-  const all = "*.tfstate* cdktf.out .terraform cdktf.json cdktf.log main.ts node_modules".split(
-    " ",
-  );
+  const all =
+    "*.tfstate* cdktf.out .terraform cdktf.json cdktf.log **/*.tfvars* **/.env main.ts node_modules".split(
+      " ",
+    );
 
   beforeEach(() => folder.put("Dockerfile", dockerfile));
 

@@ -99,15 +99,18 @@ export function willBuild({ read }: Surroundings, file: string): boolean {
 }
 
 /**
- * Whether the folder's program sets `network` on a cluster. The prop of a service is a string, so it
- * does not match. undefined: no program here uses Covey yet. Throws UsageError.
+ * Whether the cluster of the folder's program has the network. The prop `network` of a service is a
+ * string, so it does not match. undefined: no program here uses Covey yet. Throws UsageError.
  */
 export function networkInProgram(around: Folder): boolean | undefined {
   const file = fileOf(around);
   const text = file === undefined ? undefined : around.read(file);
   if (text === undefined || !imports(text, "covey")) return undefined;
   const code = text.replace(/(?<=^|\s)(?:\/\/.*|\/\*[^]*?(?:\*\/|$))/g, "");
-  return /\bnetwork:\s*(?:true\b|\{)/.test(code);
+  const optsOut = /\b(?:firewall|encryption|network):\s*false\b|\btrustedNetwork:\s*true\b/;
+  return (
+    /\bnetwork:\s*(?:true\b|\{)/.test(code) || (code.includes("Host.ssh(") && !optsOut.test(code))
+  );
 }
 
 function advise(where: string, wish: Wish): Step {

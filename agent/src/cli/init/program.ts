@@ -1,6 +1,7 @@
 import { consolePaths } from "../../contract/console";
-import { clusterNetwork, defaultPorts, wireguard } from "../../contract/index";
+import { defaultPorts } from "../../contract/index";
 import { isPrivateAddress } from "../../model/private-address";
+import { keepingMounts } from "../../model/task/image-folders";
 import type { Machine } from "./machine";
 import type { OwnApp } from "./own-app";
 import type { Engine } from "./toolchain";
@@ -23,12 +24,6 @@ export interface Wish {
 }
 
 const localNodes = 3;
-const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes.`;
-const networkRemark = `\`network\` gives each container an address in ${clusterNetwork.defaultRange}, so a link carries every port.`;
-const firewallRemark =
-  "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
-const prepareRemark =
-  "`prepare` installs missing Docker, nftables, rsync and WireGuard, and opens an active ufw or firewalld.";
 
 /** The largest of 1, 3, 5 and 7 that is not above the number of nodes. */
 export function votersAmong(nodes: number): number {
@@ -42,7 +37,7 @@ export function nodesOf({ machines }: Wish): number {
 /** The complete main.ts. */
 export function programOf(wish: Wish): string {
   const name = JSON.stringify(wish.name);
-  return `${importsOf(wish)}import { App, ${wish.domain ? "TerraformOutput, " : ""}TerraformStack } from "${wish.engine}";
+  return `${importsOf(wish)}import { App, TerraformStack } from "${wish.engine}";
 ${composeImportOf(wish)}
 const app = new App();
 const stack = new TerraformStack(app, ${name});
@@ -54,31 +49,24 @@ app.synth();
 
 /** The part to add to an existing program that has a stack. */
 export function additionOf(wish: Wish): string {
-  const output = wish.domain ? `import { TerraformOutput } from "${wish.engine}";\n` : "";
-  return `${importsOf(wish)}${output}${composeImportOf(wish)}\n${clusterOf(wish)}`;
+  return `${importsOf(wish)}${composeImportOf(wish)}\n${clusterOf(wish)}`;
 }
 
 function composeImportOf({ isCompose }: Wish): string {
   return isCompose ? 'import { addServices } from "./compose.js";\n' : "";
 }
 
-function importsOf({ app, isCompose }: Wish): string {
-  if (isCompose) return 'import { Cluster, Host } from "covey";\n';
-  const health = app === undefined || hasTcpPort(app) ? "Health, " : "";
-  return `import { Cluster, ${health}Host${app ? ", Image" : ""} } from "covey";\n`;
+function importsOf({ app }: Wish): string {
+  return `import { Cluster, Host${app ? ", Image" : ""} } from "covey";\n`;
 }
 
 function clusterOf(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
-  const isLocal = wish.machines.length === 0;
   // Other machines cannot reach the addresses of local nodes.
-  const ofLocal = wish.isCompose ? ", trustedNetwork: true" : "";
-  const ofMachines = isLocal
-    ? ofLocal
-    : ', mesh: "lan", firewall: true, encryption: true, network: true, prepare: true';
-  return `// ${survival(voters)}${isLocal ? "" : `\n// ${encryptionRemark}\n// ${networkRemark}\n// ${firewallRemark}\n// ${prepareRemark}`}
-const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
+  const trust = wish.isCompose && wish.machines.length === 0 ? ", trustedNetwork: true" : "";
+  return `// ${survival(voters)}
+const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${trust} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
 ${hostsOf(wish)
@@ -92,30 +80,39 @@ function doubtOn(machine: Machine | undefined): string {
   return machine?.isConfirmed === false ? " // Not checked: behind NAT, set `address`." : "";
 }
 
-function webOf(wish: Wish, nodes: number): string {
-  return `// Other services find it as web.service.consul.
-${wish.domain ? "const web = " : ""}cluster.addService("web", {
-${wish.app ? propsOf(wish.app, nodes) : nginxProps}
+function webOf({ app, domain }: Wish, nodes: number): string {
+  const props = [
+    ...(app ? propsOf(app, nodes) : nginxProps),
+    ...(domain === undefined ? [] : [`  domains: ["${domain}"],`]),
+  ];
+  return `${domain === undefined ? "" : balancer}// Other services find it as web.service.consul.
+cluster.addService("web", {
+${props.join("\n")}
 });
-${balancerOf(wish)}`;
+`;
 }
 
-const nginxProps = `  image: "nginx:stable",
-  instances: 3,
-  cpus: 0.1,
-  memory: "128MiB",
-  port: 80,
-  health: Health.http("/"),`;
+const balancer = `// Point the domains at the nodes. The cluster then gets their certificates from Let's Encrypt.
+cluster.addLoadBalancer("front");
 
-function propsOf(app: OwnApp, nodes: number): string {
-  // An unknown app may start slowly, with a quarter of a processor.
-  const health = hasTcpPort(app) ? '\n  health: Health.tcp({ grace: "1m" }),' : "";
-  return `  image: Image.build(${JSON.stringify(app.folder)}),
-  instances: ${Math.min(3, nodes)},
-  cpus: 0.25,
-  memory: "256MiB",
-  memoryLimit: "1GiB",
-${portsOf(app)}${health}`;
+`;
+
+const nginxProps = ['  image: "nginx:stable",', "  port: 80,", "  instances: 3,"];
+
+function propsOf(app: OwnApp, nodes: number): string[] {
+  const { folder, kept, scratch } = app;
+  const mounts = keepingMounts("web", kept).map((mount) => `    ${mount},`);
+  return [
+    `  image: Image.build(${JSON.stringify(folder)}),`,
+    portsOf(app),
+    // A volume has one writer.
+    ...(kept.length > 0
+      ? ["  volumes: [", ...mounts, "  ],"]
+      : [`  instances: ${Math.min(3, nodes)},`]),
+    ...(scratch.length > 0
+      ? [`  scratch: [${scratch.map((path) => JSON.stringify(path)).join(", ")}],`]
+      : []),
+  ];
 }
 
 export function hasTcpPort({ ports }: OwnApp): boolean {
@@ -132,22 +129,6 @@ function portsOf(app: OwnApp): string {
     return `    { name: "${name}", port: ${port}${protocol === "udp" ? ', protocol: "udp"' : ""} },\n`;
   });
   return `  ports: [\n${lines.join("")}  ],`;
-}
-
-function balancerOf({ domain }: Wish): string {
-  if (domain === undefined) return "";
-  return `
-// Point the domain at the nodes. The cluster then gets its certificate from Let's Encrypt.
-const front = cluster.addLoadBalancer("front", {
-  everywhere: true,
-  cpus: 0.2,
-  address: "any",
-  listeners: [{ port: 443, service: web }],
-  https: { domains: ["${domain}"] },
-  errorAlert: true, // Requests that keep failing are a problem in \`covey status\`, and an alert.
-});
-new TerraformOutput(stack, "url", { value: front.url() });
-`;
 }
 
 function survival(voters: number): string {

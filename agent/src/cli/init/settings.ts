@@ -1,3 +1,4 @@
+import { planIgnored } from "./ignore-file";
 import type { Step, Surroundings } from "./surroundings";
 
 interface Wanted {
@@ -6,20 +7,12 @@ interface Wanted {
   /** The program file that the engine runs. */
   readonly program: string;
   readonly projectId: string;
-  /** An imported project brings a file with its passwords. */
-  readonly compose?: object | undefined;
 }
 
-/** Files that must not be committed, and the word by which an existing line is recognised. */
-const ignored = [
-  { line: "node_modules/", word: "node_modules" },
-  { line: "cdktf.out/", word: "cdktf.out" },
-  { line: "cdktf.log", word: "cdktf.log" },
-  // Terraform's state holds the cluster's keys.
-  { line: "*.tfstate*", word: "tfstate" },
-] as const;
+/** Terraform's state holds the cluster's keys, and the last two usually hold passwords. */
+const ignored = ["node_modules/", "cdktf.out/", "cdktf.log", "*.tfstate*", "*.tfvars*", ".env"];
 
-/** The files beside the program. Missing ones are written, existing ones are left alone. */
+/** The files beside the program. Missing ones are written, and only .gitignore is added to. */
 export function settingsFiles({ read }: Pick<Surroundings, "read">, wanted: Wanted): Step {
   const files: Record<string, string> = {};
   const lines: string[] = [];
@@ -29,17 +22,8 @@ export function settingsFiles({ read }: Pick<Surroundings, "read">, wanted: Want
       files[name] = text;
       lines.push(`wrote ${name}`);
     } else lines.push(`${name} is unchanged`);
-  const ignore = read(".gitignore");
-  const secrets = wanted.compose ? [{ line: "*.tfvars*", word: "tfvars" }] : [];
-  const missing = [...ignored, ...secrets].filter(({ word }) => ignore?.includes(word) !== true);
-  if (ignore === undefined) {
-    files[".gitignore"] = missing.map(({ line }) => `${line}\n`).join("");
-    lines.push("wrote .gitignore: Terraform's state holds the cluster's keys");
-  } else if (missing.length > 0) {
-    const list = missing.map(({ line }) => `  ${line}`).join("\n");
-    lines.push(`.gitignore is unchanged; add these lines, which must not be committed:\n${list}`);
-  }
-  return { files, lines };
+  const ofGit = planIgnored({ read }, ".gitignore", ignored, "git");
+  return { files: { ...files, ...ofGit.files }, lines: [...lines, ...ofGit.lines] };
 }
 
 function engineSettings({ run, program, projectId }: Wanted): string {
