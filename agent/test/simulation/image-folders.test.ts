@@ -11,12 +11,14 @@ let world: ClusterWorld;
 let slowPulls: number;
 
 const running = () =>
-  world.names.filter((node) => world.machine(node).up).flatMap((node) =>
-    world
-      .machine(node)
-      .running()
-      .map(({ spec: { id, image } }) => ({ node, id, image })),
-  );
+  world.names
+    .filter((node) => world.machine(node).up)
+    .flatMap((node) =>
+      world
+        .machine(node)
+        .running()
+        .map(({ spec: { id, image } }) => ({ node, id, image })),
+    );
 const view = () => world.services().service("web");
 
 function declare(image: string): void {
@@ -69,6 +71,16 @@ it.each<[string, ServiceSpec]>([
   await world.put({ ...spec, image: "web:2", scratch: ["/files"] });
   await cluster.settled();
   expect(running().map(({ image }) => image)).toEqual(before.map(() => "web:2"));
+});
+
+it("a version that only drops the mount of the same image is refused", async () => {
+  await deploy(mounting("web", ["data"], { volumes: [{ volume: "data", target: "/files" }] }));
+  declare("web:1");
+  const before = running();
+  await world.put(serviceSpec("web"));
+  await cluster.until("the rollback", () => view().rolledBack !== undefined, 30_000);
+  await cluster.settled();
+  expect(running()).toEqual(before);
 });
 
 it("without a rollback the old instance stays, and the service says why", async () => {

@@ -1,6 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import { containerParts, limitsOf, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
-import { portReadinessOf, updatesForPort } from "@covey/agent/contract";
+import {
+  containerParts,
+  limitsOf,
+  provisionInputFields,
+  serviceInputFields,
+} from "@covey/agent/contract";
+import { portReadinessOf, updatesForPort, writesDockerVolume } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
 import { isSameCluster } from "../cluster-client";
@@ -53,19 +58,14 @@ function howReplaced(service: ServiceModel): string {
 }
 
 function howReplacedWithoutVolumes(model: ServiceModel): string {
-  const { exclusive, everywhere, ports, update, container, shared_ports: shared } = model;
+  const { exclusive, everywhere, ports, update, shared_ports: shared } = model;
   // A fixed port of the node is free for the next instance only when the old one has ended.
   const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  const writesVolume = !everywhere && !shared?.length && writesDockerVolume(container);
+  const writesVolume = !everywhere && !shared?.length && writesDockerVolume(serviceInput(model));
   if ([exclusive, everywhere && hasFixedPort, writesVolume].some(Boolean)) return endsFirst;
   const { at_once: atOnce, canary } = update ?? {};
   const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";
   return `instances are replaced ${pace}${canary ? ` after a canary of ${canary}` : ""}`;
-}
-
-function writesDockerVolume(container: ServiceModel["container"]): boolean {
-  const volumes = container?.volumes ?? [];
-  return volumes.some(({ source, read_only: readOnly }) => !readOnly && !source.startsWith("/"));
 }
 
 function listed(causes: readonly string[]): string {

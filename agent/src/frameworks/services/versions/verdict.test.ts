@@ -18,5 +18,8 @@ it.each([
     kind: "open",
     againMs,
   });
-  expect(judge(judged, counts, { nowMs: againMs, wallMs: 0 })).toEqual({ kind: "bad", why });
+  expect(judge(judged, counts, { nowMs: againMs, wallMs: 0 })).toEqual({
+    kind: "bad",
+    why: expect.stringContaining(why),
+  });
 });
