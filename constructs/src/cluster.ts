@@ -5,11 +5,12 @@ import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
+import { generatedSecret } from "./generated-secrets";
 import type { Host } from "./host";
 import { checked, isLate } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
-import type { Ground } from "./members/ground";
+import { forSystems, type Ground } from "./members/ground";
 import { amountUnits, logsUnits, Node } from "./node";
 import type { Encryption, Firewall, Logs, Network, NodeOptions } from "./node";
 import { declareNotify, type Notify } from "./notify";
@@ -275,17 +276,17 @@ export class Cluster extends DeployTarget {
 
   /** Adds Ceph on the nodes' own disks, as the `storage` of volumes and for buckets of S3. */
   addCeph<Text extends string>(name: string, props: Written<CephProps, Text> = {}): Ceph {
-    return new Ceph(this, name, inFull(`Ceph '${name}'`, props, cephUnits));
+    return new Ceph(forSystems(this), name, inFull(`Ceph '${name}'`, props, cephUnits));
   }
 
   /** Connects the nodes to a Ceph that you run yourself, as the `storage` of volumes. */
   addExternalCeph(name: string, props: ExternalCephProps): CephStorage {
-    return CephStorage.external(this, name, props);
+    return CephStorage.external(forSystems(this), name, props);
   }
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
-    return Fn.sha256(`${purpose}:${this.resource.seed}`);
+    return generatedSecret(purpose, this.resource.seed);
   }
 
   /**

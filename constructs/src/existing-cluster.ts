@@ -1,5 +1,6 @@
 import { DeployTarget } from "./deploy-target";
-import { type Construct, Fn } from "./engine";
+import type { Construct } from "./engine";
+import { generatedSecret } from "./generated-secrets";
 import { checked } from "./late";
 import type { Ground } from "./members/ground";
 
@@ -40,9 +41,9 @@ export class ExistingCluster extends DeployTarget {
     addJob: (name, props) => this.addJob(name, props),
     addVolume: (name, props) => this.addVolume(name, props),
     secretFor: (purpose) => this.secretFor(purpose),
-    requireFirewall: (title) => {
+    requireFirewall: (title, why = "has no passwords") => {
       throw new Error(
-        `${title} has no passwords, and an ExistingCluster does not know whether cluster '${this.name}' has a firewall; add it in the program that has the Cluster`,
+        `${title} ${why}, and an ExistingCluster does not know whether cluster '${this.name}' has a firewall; add it in the program that has the Cluster`,
       );
     },
   };
@@ -66,7 +67,7 @@ export class ExistingCluster extends DeployTarget {
    * @throws Error without `seed`
    */
   secretFor(purpose: string): string {
-    if (this.#seed !== undefined) return Fn.sha256(`${purpose}:${this.#seed}`);
+    if (this.#seed !== undefined) return generatedSecret(purpose, this.#seed);
     throw new Error(
       `cluster '${this.name}' cannot generate the password '${purpose}', because an ExistingCluster lacks the cluster's seed; give it one of its own, as in { seed: secretVariable(stack, "seed") }, and never change that`,
     );

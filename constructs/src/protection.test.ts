@@ -1,5 +1,5 @@
 import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
-import { Cluster, type ClusterProps, Host } from "./index";
+import { Cluster, type ClusterProps, type Ground, Host } from "./index";
 
 type Props = Partial<ClusterProps>;
 type Resources = Record<string, Record<string, unknown>>;
@@ -138,4 +138,16 @@ describe.each(["before", "after"])("with nodes that are added %s the rest", (whe
     expect(first(program({}, [server], web), "cluster")).not.toHaveProperty("mesh");
     expect(first(program({ mesh: "wan" }, [server], web), "cluster")["mesh"]).toBe("wan");
   });
+});
+
+it("a system's own reason for a firewall is in the error, also in a scope", () => {
+  class Open {
+    constructor(readonly ground: Ground) {}
+  }
+  const cluster = clusterWith({});
+  cluster.addNode("a", Host.local());
+  for (const on of [cluster, cluster.scope("staging")]) {
+    const { ground } = on.addSystem(Open, "bus", {});
+    expect(() => ground.requireFirewall("NATS", "has a console")).toThrow("NATS has a console, so");
+  }
 });

@@ -69,7 +69,7 @@ export class Scope extends SystemTarget {
       addJob: (name, props) => ground.addJob(this.#fit(name), marked(withImage(props))),
       addVolume: (name, props) => ground.addVolume(this.#fit(name), marked(props)),
       secretFor: (purpose) => ground.secretFor(purpose),
-      requireFirewall: (title) => ground.requireFirewall(title),
+      requireFirewall: (title, why) => ground.requireFirewall(title, why),
     };
   }
 

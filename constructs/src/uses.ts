@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { Fn, Token } from "./engine";
+import { refuseSecretsIn } from "./generated-secrets";
 import { isLate, mapOf } from "./late";
 
 /** The target of a link: a service, or a system that has clients. */
@@ -30,13 +31,15 @@ interface ClientProps {
 
 /**
  * The client's `links` and `secretEnv`, with one more entry in both for each of its `uses`.
- * @throws Error that begins with `title` if another prop has the same variable or host
+ * @throws Error that begins with `title` if another prop has the same variable or host, or `env` has a
+ * generated password
  */
 export function withUses(
   title: string,
   props: ClientProps,
 ): Required<Pick<ClientProps, "links" | "secretEnv">> {
   const { uses = {} } = props;
+  refuseSecretsIn(title, props.env);
   if (isLate(uses))
     throw new Error(
       `${title}: uses is known only at the deploy; write out each variable, as in { DATABASE_URL: database }`,

@@ -32,7 +32,7 @@ export function synthesized(
   };
 }
 
-/** The service without `system`, which only plans read, and whose change restarts nothing. */
+/** The service without `system` and `scratch`, whose change restarts nothing. */
 export function running(service: object): object {
-  return { ...service, system: undefined };
+  return { ...service, system: undefined, scratch: undefined };
 }
