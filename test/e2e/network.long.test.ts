@@ -84,7 +84,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
     // The capture ends with the lab's switch.
     afterAll(() => site.down());
 
-    it("is off by default: a link carries only the declared port", async () => {
+    it("can be off: a link carries only the declared port", async () => {
       expect(await site.onEach(traces)).toBe("");
       const ways = [ports.declared, ports.undeclared].map((port) => `tcp api ${port}`);
       expect(await outcomes("h1", "client", ways)).toEqual(["api", "refused"]);
@@ -92,7 +92,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("refuses a range that overlaps a node's route, and plans the one that it suggests", async () => {
       await site.on("h3", "ip route replace 10.217.5.0/24 dev eth0");
-      site.edit(true);
+      site.edit(undefined);
       const text = await planText();
       expect(text).toContain("10.216.0.0/14 overlaps its route to 10.217.5.0/24 on eth0");
       site.edit({ range: /range: "(\S+)"/.exec(text)?.[1] ?? "" });
@@ -102,7 +102,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("is switched on by one deploy, which loses no request", async () => {
       const kept = await Promise.all([site.taskOn("h2", "legacy"), site.taskOn("h1", "hosted")]);
-      await site.change(true);
+      await site.change(undefined);
       expect(await site.failures()).toBe("");
       expect(
         await Promise.all([site.taskOn("h2", "legacy"), site.taskOn("h1", "hosted")]),
@@ -360,7 +360,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("refuses another range while tasks have addresses", async () => {
       site.edit({ range: "10.120.0.0/16" });
-      expect(await planText()).toContain("Remove 'network' and deploy");
+      expect(await planText()).toContain("Set 'network: false' on the cluster");
     });
 
     it("is switched off by one deploy, which loses no request and leaves nothing", async () => {

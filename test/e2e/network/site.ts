@@ -35,7 +35,7 @@ export class Site extends LabCluster {
     await this.on("h3", "ufw allow 22/tcp; ufw logging off");
     for (const name of hosts) await this.makeStrict(name);
     this.project.deadlineMs = 600_000;
-    await this.change(undefined);
+    await this.change(false);
   }
 
   /** A host of the lab loses all of this when it boots. */

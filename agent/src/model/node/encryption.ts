@@ -4,7 +4,7 @@ import type { NodeSubnet } from "./cluster-network";
  * How far a node has switched its encryption on or off, in this order:
  *
  * - `prepared`: it has its device, and only probes use it.
- * - `ready`: its probes have reached all other nodes.
+ * - `ready`: its probes have reached all other nodes, except dead ones that have missed the switch.
  * - `routing`: it sends through the tunnel, and still accepts plain traffic.
  * - `sealed`: it neither sends nor accepts plain traffic.
  * - `unsealed`: as `routing`, but on the way to `off`.

@@ -7,7 +7,7 @@ import type { ServiceModel, ServicePlan } from "./schema";
 type Context = DeferrableContext<ProviderData>;
 
 const wayIn =
-  "set 'network: true' on its Cluster or ExistingCluster, and no 'network' on the service";
+  "set no 'network' on the service, and 'network: true' on an ExistingCluster. A Cluster of servers has the network unless it opts out";
 
 /** The summaries name no service, so that Terraform folds many warnings into one. */
 export async function warnOfLostIsolation(
