@@ -140,14 +140,14 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 2be3d1aecf3a",
-      "store-client ff2906819ecc",
-      "store-coordinator aeaff8ab1be4",
-      "store-mon 88b4921878c8",
-      "store-mgr e478661d5c66",
-      "store-osd 0d51d4896c97",
-      "store-mds c4013d9271f5",
-      "store-s3 1808afa00303",
+      "store eff3e2e62c42",
+      "store-client 466c9a5c53a6",
+      "store-coordinator d3e03e4eb644",
+      "store-mon fb67d33fb10e",
+      "store-mgr f21692561854",
+      "store-osd f1069d81a8e3",
+      "store-mds 7e7171ed2c7d",
+      "store-s3 efbfff74a412",
     ]);
   });
 });

@@ -97,11 +97,11 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm 2ec5063424d0",
-      "storm-supervisor c4f44eacbaae",
-      "storm-keeper 6922e61bf530",
-      "storm-ui 05716ac311d8",
-      "storm-clicks 3d156f5cd3fc",
+      "storm 46183617a218",
+      "storm-supervisor 12f70a753caf",
+      "storm-keeper a123d5bc66e6",
+      "storm-ui a4a5091bf005",
+      "storm-clicks e59198e4a601",
     ]);
   });
 });

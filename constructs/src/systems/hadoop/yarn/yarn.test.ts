@@ -123,7 +123,7 @@ describe("YARN", () => {
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
       "35cb3d50b154",
       "92b6f706b7c5",
-      "cbbd1c48cfdb",
+      "ac3ac376bc40",
       "12ee1227bedf",
     ]);
   });
