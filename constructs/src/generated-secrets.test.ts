@@ -5,6 +5,10 @@ const passwords: [string, (cluster: Cluster) => string][] = [
   ["a database's URL", (on) => on.addPostgres("db").addDatabase("shop").url],
   ["a system's password", (on) => on.addValkey("cache").password],
   ["a queue's URL", (on) => on.addRabbitMQ("bus").urlAt("bus")],
+  [
+    "the password of stats",
+    (on) => on.addLoadBalancer("front", { stats: { port: 8404 } }).statsPassword,
+  ],
   ["a text with a password", (on) => `Bearer ${on.secretFor("api")}`],
   ["a scope's password", (on) => on.scope("staging").secretFor("api")],
 ];

@@ -7,7 +7,11 @@ const codes = new Set<string>();
 
 /** A password that is the same for the same purpose and seed, and tells nothing about the seed. */
 export function generatedSecret(purpose: string, seed: string): string {
-  const code = Fn.sha256(`${purpose}:${seed}`);
+  return keptFromEnv(Fn.sha256(`${purpose}:${seed}`));
+}
+
+/** Returns the code of a password that the provider generates. */
+export function keptFromEnv(code: string): string {
   codes.add(code);
   return code;
 }

@@ -5,6 +5,7 @@ import { dependOn } from "./depend-on";
 import { Construct, Fn, Token } from "./engine";
 import { LoadBalancer as LoadBalancerResource } from "./generated/load-balancer";
 import type { LoadBalancerHttps } from "./generated/load-balancer";
+import { keptFromEnv } from "./generated-secrets";
 import { given } from "./given";
 import { type Image, imageOf } from "./image";
 import { checked, holdsAny, isLate, knownOf, listOf, whenKnown } from "./late";
@@ -245,7 +246,7 @@ export class LoadBalancer extends Construct {
 
   /** The password of the statistics page, given or generated. */
   get statsPassword(): string {
-    return this.resource.statsPassword;
+    return keptFromEnv(this.resource.statsPassword);
   }
 
   /** Ports of the listeners, in their order. */
