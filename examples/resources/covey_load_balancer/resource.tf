@@ -13,7 +13,7 @@ resource "covey_service" "shop" {
 resource "covey_service" "database" {
   name    = "database"
   cluster = covey_cluster.prod.access_key
-  image   = "postgres:16"
+  image   = "shop-db:1"
   ports   = [{ name = "sql", container_port = 5432 }]
 }
 

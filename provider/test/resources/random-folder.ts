@@ -4,10 +4,10 @@ import { dirname, join, resolve } from "node:path";
 import type { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 
 const folderNames = ["a", "ab", "src", "a b", ".git", "c++"];
-const fileNames = ["x.py", "top.py", "X.md", ".env", "a.log", "(1)", "#x", "é😀", "l".repeat(120)];
+const fileNames = ["x.py", "top.py", "X.md", ".rc", "a.log", "(1)", "#x", "é😀", "l".repeat(120)];
 const patternParts = [
   ...["*", "**", "**", "*.py", "**.py", "**.p?", "a*", "a**", "?", "??", "[a-c]*", "[^a]*"],
-  ...[".*", "\\#x", "[[:upper:]].md", "x.py", ".env", "(1)", "Dockerfile", ".dockerignore"],
+  ...[".*", "\\#x", "[[:upper:]].md", "x.py", ".rc", "(1)", "Dockerfile", ".dockerignore"],
   ...folderNames,
 ];
 /** As in an archive that is made to be reproducible. */

@@ -56,6 +56,8 @@ services:
     image: redis:7
     # The official image has this default, and the stand-in from Debian does not.
     command: --protected-mode no
+    # The cache may be lost, and a volume would tie it to one node.
+    tmpfs: /data:mode=1777
 
 volumes:
   db_data:
