@@ -128,8 +128,8 @@ describeWith("docker", dockerProbe, "the guides", () => {
     };
     expect(await testOf(program)).toEqual([0, expect.stringMatching(/pass 2\b/)]);
     await acme.runs("npx", "tsc", "--noEmit");
-    const faulty = program.replace("  health: Health.tcp(),\n", "").replace("MODE", "DB_PASSWORD");
-    const both = /shop has no health check[^]*shop: use secretEnv for DB_PASSWORD/;
+    const faulty = program.replace("  instances: 2,\n", "").replace("MODE", "DB_PASSWORD");
+    const both = /shop has only one instance[^]*shop: use secretEnv for DB_PASSWORD/;
     expect(await testOf(faulty)).toEqual([1, expect.stringMatching(both)]);
     write(acme, "main.ts", initial);
     rmSync(join(acme.folder, "main.test.ts"));

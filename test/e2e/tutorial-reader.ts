@@ -48,6 +48,8 @@ export class TutorialReader {
   readonly lab: Lab;
   /** All that differs from the page. */
   #substitutions: Substitutions = {};
+  /** The load balancer's prop that leads to the lab's certificate authority. */
+  #https = "";
   /** The local image for each official one. */
   #images: Readonly<Record<string, string>> = {};
   #isBaseOurs = false;
@@ -92,6 +94,7 @@ export class TutorialReader {
     const authority = new AcmeServer(lab.host(outside));
     const root = await authority.start();
     await this.#introduce(root, lab.host(entry), [domain, secondDomain]);
+    this.#https = `{ directory: "${authority.directory}", directoryCa: ${JSON.stringify(root)} }`;
     this.#substitutions = {
       "../covey-VERSION.tgz": packed,
       "root@203.0.113.1 root@203.0.113.2 root@203.0.113.3": this.servers
@@ -99,7 +102,6 @@ export class TutorialReader {
         .join(" "),
       "shop.example.org": domain,
       "outlet.example.org": secondDomain,
-      'email: "ops@example.org"': `email: "ops@example.test", directory: "${authority.directory}", directoryCa: ${JSON.stringify(root)}`,
       "s3:s3.example.org/backups/shop": `sftp:root@${lab.host(outside).publicAddress}:/tmp/backups`,
       AWS_ACCESS_KEY_ID: "SSH_KNOWN_HOSTS",
       AWS_SECRET_ACCESS_KEY: "SSH_KEY",
@@ -107,9 +109,8 @@ export class TutorialReader {
       YOUR_SECRET_KEY: '"$(cat ~/.ssh/id_ed25519)"',
       "npx cdktf deploy": `npx ${engine} deploy --auto-approve`,
       "npx cdktf destroy": `npx ${engine} destroy --auto-approve`,
-      '"cdktf"': `"${engine}"`,
     };
-    // If one were missing, the test would ask the real authority or the machines of the example.
+    // If one were missing, the test would ask the machines of the example.
     expect(missingIn(page, this.#substitutions)).toEqual([]);
   }
 
@@ -136,7 +137,15 @@ export class TutorialReader {
    */
   stepsIn(text: string, own: Substitutions = {}): PageStep[] {
     expect(missingIn(text, own)).toEqual([]);
-    return stepsOf(substituted(text, { ...this.#substitutions, ...own }));
+    const front = 'addLoadBalancer("front"';
+    const [from, to] = [`${front})`, `${front}, { https: ${this.#https} })`];
+    // An edit fails if its text is missing, so no deploy asks the real authority.
+    return stepsOf(substituted(text, { ...this.#substitutions, ...own })).flatMap<PageStep>(
+      (step) =>
+        step.kind === "run" && step.command.includes("covey init --domain")
+          ? [step, { kind: "edit", file: "main.ts", from, to }]
+          : step,
+    );
   }
 
   async take(steps: readonly PageStep[]): Promise<void> {

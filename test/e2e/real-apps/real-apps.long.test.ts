@@ -98,7 +98,6 @@ it("one server runs both applications, after their own migrations", async () => 
     '"migrate.py"': '"manage.py", "migrate"',
     "DATABASE_URL: database }":
       'DATABASE_URL: database }, secretEnv: { SECRET_KEY: cluster.secretFor("wagtail") }',
-    "instances: 3": "instances: 1",
     "members: 3": "members: 1",
   });
   await reader.take([init!, ...editsOf(rest), ...withDatabase]);
