@@ -1,11 +1,10 @@
-/** The agent knows the systems by their containers, so a change of those must not open a port. */
+/** Each system declares the ports that its programs choose, so the agent need not guess them. */
 import { chosenPortsOf } from "../../../agent/src/model/node/chosen-ports";
 import { type Resource, synthesized } from "../../test/synthesized";
 
-type Marks = Parameters<typeof chosenPortsOf>[0];
-
-const chosenBy = ({ env = {}, container }: Partial<Resource>): string =>
-  chosenPortsOf({ env, container: container as Marks["container"] }).join();
+/** The declaration, as the agent reads it. */
+const chosenBy = ({ env: { COVEY_CHOSEN_PORTS = "" } = {} }: Partial<Resource>): string =>
+  chosenPortsOf({ env: { COVEY_CHOSEN_PORTS } }).join();
 
 const [ofCeph, ofBrokers] = ["6800-7568", "6000-6500,35672-35682"];
 
@@ -26,7 +25,7 @@ it.each([
   ["ceph-mds", ofCeph],
   ["ceph-coordinator", ""],
   ["bus", ofBrokers],
-  ["things", `${ofBrokers},1883,15675`],
+  ["things", `${ofBrokers},1883-1883,15675-15675`],
   ["spark", ""],
   ["spark-worker", "ephemeral"],
   ["yarn", ""],

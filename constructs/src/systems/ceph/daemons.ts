@@ -2,6 +2,7 @@
 import { Constraint, dependOn, Duration, given, MemberSet, product, Size } from "../../kit";
 import type { Ground, MemberDefinition, Service } from "../../kit";
 import { defaultImages } from "../default-images";
+import { chosenPortsEnv } from "./chosen-ports";
 import { programFile, said, scratch } from "./installation";
 import { type Layout, type OsdSet, osdsMost, ports } from "./layout";
 
@@ -143,7 +144,11 @@ export function addOsds(
       ...(devices ? { ...placeholder, essential: false } : { size: Size.gibibytes(20) }),
     },
     sharedPorts: [ports.osdDoor],
-    env: { ...own.env, ...(devices && { DISKS: JSON.stringify(devices) }) },
+    env: {
+      ...own.env,
+      ...chosenPortsEnv(layout.props),
+      ...(devices && { DISKS: JSON.stringify(devices) }),
+    },
     container: { ...own.container, pidsLimit: 32_768, ...(devices?.length && { devices }) },
     problems: { disks: said("disks", { intervalMs: 20_000, minFailures: 1 }) },
     // A node that is taken out of the program waits until Ceph can spare it.
@@ -170,8 +175,10 @@ export function addServers(
   const mib = kind === "mgr" ? 768 : layout.mebibytesOf("metadataMemory", Size.gibibytes(1));
   const cache = { mds_cache_memory_limit: `${Math.floor(mib / 2) * mebibyte}` };
   const settings = { ...settingsOf(layout), ...(kind === "mds" && cache) };
+  const own = layout.ceph.container(layout.admin, ["server.py"], settings);
   const service = cluster.addService(`${layout.ceph.name}-${kind}`, {
-    ...layout.ceph.container(layout.admin, ["server.py"], settings),
+    ...own,
+    env: { ...own.env, ...chosenPortsEnv(layout.props) },
     ...twoApart(layout),
     command: [kind],
     cpus: 0.25,

@@ -24,6 +24,7 @@ import type {
   Usable,
 } from "../../kit";
 import { chosenImage, defaultImages } from "../default-images";
+import { chosenPortsOf } from "./chosen-ports";
 import { rabbitmqConf, tickSeconds } from "./settings";
 import type { Settings } from "./settings";
 
@@ -171,6 +172,7 @@ export class RabbitMQ implements Usable {
       volume: { size: Size.gibibytes(10) },
       scratch,
       sharedPorts: [port, epmdPort],
+      chosenPorts: chosenPortsOf(plugins),
       ports: ["management", "metrics", "peers"].map((one) => ({ name: one, port: 0 })),
       program: join(program, "member"),
       start: [...launcher, "sh", "/program/start.sh"],

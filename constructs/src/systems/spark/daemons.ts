@@ -154,6 +154,8 @@ export function addWorkers(cluster: BasicGround, spark: Installation, masters: S
     env: {
       ...worker.env,
       ...javaEnv(workerHeapMib),
+      // Executors beyond the worker's ports ask for port 0.
+      COVEY_CHOSEN_PORTS: "ephemeral",
       SPARK_WORKER_CORES: `${offer.cores}`,
       SPARK_WORKER_MEMORY: `${offer.heapMib}m`,
     },

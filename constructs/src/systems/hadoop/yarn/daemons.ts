@@ -137,6 +137,8 @@ export function addNodeManagers(cluster: Ground, layout: Layout, masters: Servic
     env: {
       ...daemonEnv(nodeManagerMib / 2),
       ...apiEnv(layout),
+      // Applications other than MapReduce ask for port 0.
+      COVEY_CHOSEN_PORTS: "ephemeral",
       YARN_DECOMMISSION_MS: `${decommissionMs}`,
     },
     health: check("is_healthy", patient),
