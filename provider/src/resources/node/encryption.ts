@@ -85,7 +85,8 @@ function claim({ providerData }: Context, node: Named, machine: string): void {
   const own = typeof node.id === "string" ? node.id : node.name;
   if (isUnknown(own)) return;
   const other = providerData.plan.encryptedMachines.get(machine) ?? own;
-  if (other !== own && other !== node.name)
+  // A node whose cluster is not known has only its name, in either of the two plans.
+  if (other !== own && other !== node.name && !other.endsWith(`/${own}`))
     throw refusal(
       node,
       `Node '${other}' is on the same machine. ${onlyOne}: give each its own machine`,
