@@ -8,8 +8,13 @@ import type { Hold } from "../../src/master/kernel/pool/holds";
 import type { PoolMembers } from "../../src/master/kernel/pool/kept";
 import type { KernelTask } from "../../src/master/kernel/state";
 import type { ServiceSpec } from "../../src/model/service";
-import { compareTiers, takenBackGraceMs } from "../../src/model/sharing/room-want";
-import { isTerminal, type TaskSpec, type TaskStatus } from "../../src/model/task/task";
+import { compareTiers } from "../../src/model/sharing/room-want";
+import {
+  isTerminal,
+  type TaskSpec,
+  type TaskStatus,
+  usualKillGraceMs,
+} from "../../src/model/task/task";
 import { workloadOf } from "../../src/model/task/task-labels";
 import type { Deed } from "../../src/ports/control/watch";
 
@@ -211,7 +216,7 @@ function slackOn(
   const endsSoon = (one: KernelTask): boolean =>
     isDying(one) &&
     ([one.status.reason, one.kill?.reason].includes("taken-back") ||
-      (one.kill?.graceMs ?? one.spec.killGraceMs) <= takenBackGraceMs);
+      (one.kill?.graceMs ?? one.spec.killGraceMs) <= usualKillGraceMs);
   const staying = live(kernel).filter((one) => one.node === node && !endsSoon(one));
   const held = holds.filter((one) => one.node === node && one.offerId === undefined);
   const offered = countsOffers ? kernel.offers().filter(({ offer }) => offer.node === node) : [];

@@ -1,6 +1,7 @@
 /** Stories of services that scale, and of tasks that yield. Four nodes have room for sixteen instances. */
 import { serviceProblems } from "../../src/frameworks/services/views/problems";
 import type { ServiceSpec } from "../../src/model/service";
+import { usualKillGraceMs } from "../../src/model/task/task";
 import { serviceSpec } from "../samples/specs";
 import { db, downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
 
@@ -147,6 +148,19 @@ describe("a firm task", () => {
     await world.put(firm("web", { ports }));
     expect(await reaches("web", 1, 13_000)).toBeGreaterThan(7000);
     expect(count("crunch")).toBe(holders - 1);
+  });
+
+  it("waits for the room of an instance that stops with the usual grace, and takes none", async () => {
+    cluster.stubborn.add("old");
+    await world.put(firm("old", { killGraceMs: usualKillGraceMs }));
+    await world.put(filler("crunch"));
+    await reaches("crunch", 15);
+    const fillers = () => cluster.running("crunch").map(({ spec }) => spec.id);
+    const before = fillers();
+    await world.settled(world.services().deleteService("old"));
+    await world.put(firm("web"));
+    await reaches("web", 1, usualKillGraceMs + 5000);
+    expect(fillers()).toEqual(before);
   });
 
   it("tries another node when its victim's engine hangs", async () => {

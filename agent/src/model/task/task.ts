@@ -125,6 +125,8 @@ const imageBuildFields = {
 
 export type ImageBuild = StoredOf<typeof imageBuildFields>;
 
+export const usualKillGraceMs = 30_000;
+
 /** Fields that a task takes over unchanged from the service, job or framework that launched it. */
 export const templateFields = {
   image: text({
@@ -232,7 +234,7 @@ export const templateFields = {
   killGraceMs: whole({
     inPlace: true,
     wire: 12,
-    default: 30_000,
+    default: usualKillGraceMs,
     min: 0,
     max: 86_400_000,
     says: "Time between the signal to end (TERM) and the one that kills (KILL).",

@@ -1,5 +1,6 @@
 /** Preempts tasks for guarantees and for wants, and holds room for the wants. */
-import { takenBackGraceMs, type Tier } from "../../../model/sharing/room-want";
+import type { Tier } from "../../../model/sharing/room-want";
+import { usualKillGraceMs } from "../../../model/task/task";
 import { workloadOf } from "../../../model/task/task-labels";
 import { rescindOffersOf } from "../offers";
 import type { KernelState, KernelTask } from "../state";
@@ -108,7 +109,7 @@ function hold(state: KernelState, survey: Survey, want: Want, { node, victims }:
 
 /** Whether the hold's room may be far off, because an extra instance has a long grace. */
 export function waitsLong({ at }: KernelState, { untilMs }: Hold): boolean {
-  return untilMs - at.nowMs > takenBackGraceMs + patienceMs;
+  return untilMs - at.nowMs > usualKillGraceMs + patienceMs;
 }
 
 /** The allocator keeps the freed room for the guarantees by itself, so they need no hold. */

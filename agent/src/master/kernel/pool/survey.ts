@@ -8,7 +8,7 @@ import {
 import { mayUse } from "../../../model/sharing/role";
 import { reservedRole } from "../../../model/sharing/portion";
 import { takenBackGraceMs, type Tier } from "../../../model/sharing/room-want";
-import { taskPortions, taskResources } from "../../../model/task/task";
+import { taskPortions, taskResources, usualKillGraceMs } from "../../../model/task/task";
 import { taskLabels, workloadOf } from "../../../model/task/task-labels";
 import type { KernelState, KernelTask } from "../state";
 import { isHeld } from "../task-registry";
@@ -20,7 +20,7 @@ import { type Takeable, Tenant } from "./victims";
 export class Survey {
   /** By node. */
   readonly takeable = new Map<string, Takeable[]>();
-  /** Tasks that are preempted or end as soon as those, on the nodes that the pool concerns. */
+  /** Tasks that are preempted or end soon, on the nodes that the pool concerns. */
   readonly dying: KernelTask[] = [];
   /** The tasks that this plan preempts, each with the words for its taker. */
   readonly victims = new Map<Takeable, string>();
@@ -210,9 +210,10 @@ function isDying({ kill, status }: KernelTask): boolean {
   return kill !== undefined || status.state === "TASK_KILLING";
 }
 
+/** Most tasks have the usual grace and end at once on TERM, so their end spares another task. */
 function endsSoon(task: KernelTask): boolean {
   const { kill, status, spec } = task;
   if (!isHeld(task) || !isDying(task)) return false;
   const isPreempted = [status.reason, kill?.reason].includes("taken-back");
-  return isPreempted || (kill?.graceMs ?? spec.killGraceMs) <= takenBackGraceMs;
+  return isPreempted || (kill?.graceMs ?? spec.killGraceMs) <= usualKillGraceMs;
 }
