@@ -32,9 +32,9 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
       directory: null,
       directory_ca: null,
     };
-    await node.run(balancerService(ports.ours, { https, cpus: 1 }));
+    await node.run(balancerService(ports.ours, { https, cpus: 1, request_figures: false }));
     const counting = { ...https, port: ports.counting, http_port: 8081 };
-    const more = { name: "counting", https: counting, cpus: 1, request_figures: true };
+    const more = { name: "counting", https: counting, cpus: 1 };
     await node.run(balancerService(ports.counting, more));
     const env = {
       ...process.env,
