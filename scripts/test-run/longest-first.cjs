@@ -13,6 +13,7 @@ const longest = [
   "test/e2e/own-project.test.ts",
   "test/e2e/upgrade.test.ts",
   "test/e2e/hosts.test.ts",
+  "test/e2e/load-balancer-updates.test.ts",
   "test/e2e/postgres-recovery.test.ts",
   "agent/test/docker/backup-scripts.test.ts",
   "provider/test/resources/retire.test.ts",

@@ -2,11 +2,13 @@ import { once } from "node:events";
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { silentLog as log } from "../../../test/fakes/silent-log";
 import type { DataSource } from "../../model/volume/order";
+import { isUnknownCall } from "./call-failure";
 import { createMasterDialer, type DialerOptions } from "./dialer";
 import { type GrpcServer, startGrpc } from "./gate";
 import { PeerClient } from "./peer-client";
 import { serve } from "./peer-server";
 import { jsonCall } from "./peer-service";
+import { stopService } from "./route-service";
 import { volumeService } from "./volume-service";
 
 const [address, nobody] = ["127.79.1.70", "127.79.1.71"];
@@ -43,6 +45,14 @@ beforeAll(async () => {
   server = await startGrpc({ address, port: 0, services: [served], ...options });
 });
 afterAll(() => server.close());
+
+test("an agent that lacks a whole service is told from one that is down", async () => {
+  const client = new PeerClient(stopService, options, endpointOf);
+  const lacksIt = (at: string) =>
+    client.call(at, "OpenRequests", { service: "web", servers: [] }).catch(isUnknownCall);
+  expect([await lacksIt(address), await lacksIt(nobody)]).toEqual([true, false]);
+  client.close();
+});
 
 describe("a failed call to another agent says in plain words", () => {
   test("that nobody listens, for each kind of call", async () => {
