@@ -94,8 +94,10 @@ export const subjects: readonly Subject[] = [
     tests: "lost-state lost-state-plain empty-state all-lost",
   },
   {
-    sources: agent("model/ contract/since.ts adapters/consul/store/"),
-    tests: "mixed-versions upgrade-shop",
+    sources: agent(
+      "model/ contract/since.ts adapters/consul/store/ migrations/ runtime/migrating-store.ts",
+    ),
+    tests: "mixed-versions upgrade-shop upgrade-init",
   },
   {
     sources: [...agent("frameworks/services/ frameworks/kit/"), ...provider("resources/service/")],
@@ -273,11 +275,11 @@ export const subjects: readonly Subject[] = [
     sources: provider("connection/ resources/node/ resources/cluster/"),
     tests: `boot-entry login-shells machine remote-engine shared-programs docker-node docker-tls-node
       lost-machine ssh-node ssh-systemd docker-nodes docker-interrupted through-engine named-node
-      late-values interrupted all-voters upgrade-shop dead-server`,
+      late-values interrupted all-voters upgrade-shop upgrade-init dead-server`,
   },
   {
     sources: provider("resources/load-balancer/"),
-    tests: "load-balancer-streams bad-versions https",
+    tests: "load-balancer-streams bad-versions https upgrade-shop upgrade-init",
   },
   {
     sources: [

@@ -1,4 +1,4 @@
-/** A shop on three hosts, in the words of release 0.2.0: HTTPS, jobs, and volumes of each form. */
+/** A shop on three hosts, in words that every release since 0.2.0 knows: HTTPS, jobs, and volumes of each form. */
 import type { ApiClient } from "../../agent/src/contract/index";
 import { coveyApi } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
@@ -17,6 +17,8 @@ export class ReleasedShop {
   readonly place = new LabCluster();
   /** The certificate of the ACME server's root. */
   root = "";
+  /** The services that stay behind a bridge when the cluster gets its network. */
+  readonly keepsBridge = new Set<string>();
   #directory = "";
   #restic = "";
 
@@ -64,7 +66,12 @@ export class ReleasedShop {
           ...(form === "image" && { backup }),
         });
         const command = ["sh", "-c", "echo up > /data/index.html; exec httpd -f -p 80 -h /data"];
-        cluster.addService(form, { ...served, command, volumes: [volume.at("/data")] });
+        cluster.addService(form, {
+          ...served,
+          command,
+          volumes: [volume.at("/data")],
+          ...(this.keepsBridge.has(form) && { network: "bridge" }),
+        });
       }
       const job = (script: string) => ({ image, cpus: 0.1, command: ["sh", "-c", script] });
       const report = cluster.addJob("report", {

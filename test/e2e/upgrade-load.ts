@@ -6,7 +6,7 @@ const enough = 20;
 interface Load {
   /** The listeners to send requests to, by a name for messages. */
   readonly listeners: Readonly<Record<string, Asked>>;
-  /** Addresses of the name servers to ask. */
+  /** Addresses of the name servers to ask, if any. */
   readonly nodes: readonly string[];
   readonly name: string;
 }
@@ -26,7 +26,7 @@ export async function underLoad(load: Load, work: () => Promise<void>): Promise<
   }));
   const questions = new Questions(load.nodes, load.name);
   const flow = () =>
-    Promise.all([questions.flow(enough), ...traffics.map(({ traffic }) => traffic.flows(enough))]);
+    Promise.all([questions.flow(load.nodes.length > 0 ? enough : 0), ...traffics.map(({ traffic }) => traffic.flows(enough))]);
   try {
     await flow();
     await work();
