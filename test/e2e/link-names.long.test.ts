@@ -107,10 +107,10 @@ describeWith("Docker", dockerProbe, "the names of a container", () => {
       );
     });
 
-    it("are answered without aliases too, unless they have a dot", async () => {
+    it("are answered without aliases too, also with a dot", async () => {
       const { address } = cluster.lab.host("h2");
       expect(await dig("plain", "+short db", address)).toBe(await linkOf("plain"));
-      expect(await dig("plain", "+short db.example", address)).toBe("");
+      expect(await dig("plain", "+short db.example", address)).toMatch(/^\d+(\.\d+){3}$/);
     });
 
     it("do not pass to the next container with the same address", async () => {

@@ -25,7 +25,7 @@ function rowOf({ task, node, atMs, ranMs, outcome, exitCode }: EndedInstance): s
   return [task, node, ended, formatDuration(ranMs), outcome, cell(exitCode?.toString())];
 }
 
-/** The newest first. Empty if the name is no service's, or the agent is too old to tell. */
+/** The newest first. Empty if the name is no service's, or the agent does not answer. */
 export async function endedSince(
   client: Pick<ApiClient, "endedInstances">,
   service: string,

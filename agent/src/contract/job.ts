@@ -224,7 +224,7 @@ export interface JobView {
   readonly problem: string | undefined;
   /** `problem` as a headline, without ids and commands. undefined: it has no shorter form. */
   readonly brief?: string | undefined;
-  /** How many runs were ever skipped. A master of 0.2.0 does not say. */
+  /** How many runs were ever skipped. */
   readonly skipped?: number | undefined;
   /** Notices that `notify` has refused since it last took one, and its last answer. */
   readonly undelivered?: { readonly count: number; readonly answer: string } | undefined;

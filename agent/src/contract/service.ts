@@ -217,7 +217,7 @@ export interface ServiceVersionView {
   readonly by: string | undefined;
   /** The fields that differ from the version before, such as `image`, or `env.LEVEL`. */
   readonly changed: readonly string[];
-  /** The fields in `changed` that need new containers. A master of 0.2.0 omits the list. */
+  /** The fields in `changed` that need new containers. */
   readonly replacing?: readonly string[] | undefined;
   readonly state: "current" | "good" | "bad" | "replaced";
   /** Why it was rolled back, or that it is a rollback to an earlier one. */
@@ -250,7 +250,7 @@ export interface ServiceView {
   readonly fallback?: string | undefined;
   /**
    * true: the last change of the service has yet to be carried out. false: it was, and the trouble
-   * came later. undefined: the phase is `running`, or the master is new or older than 0.5.0.
+   * came later. undefined: the phase is `running`, or the master is new.
    */
   readonly unfinished?: boolean | undefined;
   /** The newer version that was rolled back, so that this one runs again. undefined: none was. */
@@ -266,7 +266,7 @@ export interface ServiceView {
   readonly retired?: { readonly users: readonly string[]; readonly isLasting: boolean } | undefined;
   /**
    * A node is lost or some instances have no place, and the present version is not the cause.
-   * undefined: nothing is missing, the version itself does not fit, or the master is older than 0.5.0.
+   * undefined: nothing is missing, or the version itself does not fit.
    */
   readonly shortage?: ShortageView | undefined;
   /** An instance stays on a draining node, because no other node takes its successor. */

@@ -8,7 +8,7 @@ export const logsSchema = z.strictObject({
     .datetime({ offset: true, message: "must be a time such as 2026-03-01T12:00:00Z" })
     .optional(),
   stream: z.enum(["stdout", "stderr", "both"]).default("both"),
-  /** Each line from a container begins with its time. No default: agents of 0.2.0 refuse it. */
+  /** Each line from a container begins with its time. */
   timestamps: z.enum(["true", "false"]).optional(),
   /** Set by a redirect: the agent there has the task or nobody has. */
   at: z.string().max(63).optional(),

@@ -245,7 +245,7 @@ export interface WhyView {
   readonly failures: readonly {
     readonly taskId: string;
     readonly node: string;
-    /** Why it ended, for programs. A master of 0.2.0 does not say. */
+    /** Why it ended, for programs. */
     readonly reason?: TaskReason | undefined;
     readonly message: string;
     readonly atMs: number;

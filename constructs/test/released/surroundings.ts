@@ -89,7 +89,15 @@ export class Surroundings {
   }
 }
 
-const files = ["app/Dockerfile", "config/a", "hooks/a", "shop.toml", "lengths.sh", "sum.awk", "fullchain.pem"];
+const files = [
+  "app/Dockerfile",
+  "config/a",
+  "hooks/a",
+  "shop.toml",
+  "lengths.sh",
+  "sum.awk",
+  "fullchain.pem",
+];
 
 type Resources = Readonly<Record<string, Readonly<Record<string, Record<string, unknown>>>>>;
 
@@ -97,7 +105,10 @@ type Resources = Readonly<Record<string, Readonly<Record<string, Record<string, 
  * Synthesizes the program in a folder of its own, and gives each of its clusters enough nodes.
  * @returns the resources by their addresses
  */
-export function resourcesOf(program: ManualProgram, covey: Constructs): Map<string, Record<string, unknown>> {
+export function resourcesOf(
+  program: ManualProgram,
+  covey: Constructs,
+): Map<string, Record<string, unknown>> {
   const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), "covey-manual-"))];
   try {
     process.chdir(folder);
@@ -107,7 +118,8 @@ export function resourcesOf(program: ManualProgram, covey: Constructs): Map<stri
     }
     const given = new Surroundings(covey);
     program(given, covey);
-    for (const one of given.app.node.findAll()) if (one instanceof covey.Cluster) addNodes(one, covey);
+    for (const one of given.app.node.findAll())
+      if (one instanceof covey.Cluster) addNodes(one, covey);
     const stacks = given.app.node.children.filter((one) => TerraformStack.isStack(one));
     return new Map(stacks.flatMap((stack) => addressed(Testing.synth(stack, true))));
   } finally {
@@ -117,12 +129,18 @@ export function resourcesOf(program: ManualProgram, covey: Constructs): Map<stri
 }
 
 function addNodes(cluster: Covey.Cluster, { Host }: Constructs): void {
-  for (let n = cluster.nodes.length + 1; n <= 3; n++) cluster.addNode(`n${n}`, Host.ssh(`root@192.0.2.${n}`));
+  // A page that shows one node in Docker means a cluster of such nodes.
+  const isInDocker = cluster.nodes[0]?.host.kind === "docker";
+  for (let n = cluster.nodes.length + 1; n <= 3; n++)
+    cluster.addNode(`n${n}`, isInDocker ? Host.docker() : Host.ssh(`root@192.0.2.${n}`));
 }
 
 function addressed(configuration: string): [string, Record<string, unknown>][] {
   const { resource = {} } = JSON.parse(configuration) as { readonly resource?: Resources };
   return Object.entries(resource).flatMap(([type, all]) =>
-    Object.entries(all).map(([id, one]): [string, Record<string, unknown>] => [`${type}.${id}`, one]),
+    Object.entries(all).map(([id, one]): [string, Record<string, unknown>] => [
+      `${type}.${id}`,
+      one,
+    ]),
   );
 }

@@ -7,8 +7,6 @@ const inUse: Json = { name: "services", weight: 1, guarantee: {}, limit: {}, sta
 export class FakeRoles {
   /** The caller may see no role. */
   isHidden = false;
-  /** Agents before 0.5.0 answer only the list. */
-  hasOnlyList = false;
 
   /** Settings by role. */
   constructor(private readonly roles: Map<string, Json>) {}
@@ -32,7 +30,6 @@ export class FakeRoles {
   private read(name: string): [number, unknown] {
     const all = this.isHidden ? [] : [inUse, ...[...this.roles.values()].map(viewOf)];
     if (name === "") return [200, all];
-    if (this.hasOnlyList) return [405, { code: "method-not-allowed", detail: "PUT or DELETE" }];
     if (this.isHidden) return [403, { code: "forbidden", detail: `may not see role '${name}'` }];
     const found = all.find((one) => one["name"] === name);
     return found ? [200, found] : [404, { code: "not-found", detail: "there is no such role" }];

@@ -123,9 +123,3 @@ test("a role that the caller may not see does not count as deleted", async () =>
   cluster.fakeRoles.isHidden = false;
   expect((await terraform.read(role)).state).toEqual(role.state);
 });
-
-test("an older cluster's list finds a role", async () => {
-  await terraform.apply(config);
-  cluster.fakeRoles.hasOnlyList = true;
-  expect((await terraform.import("eng/web")).state).toMatchObject({ name: "eng/web", weight: 1 });
-});

@@ -24,7 +24,6 @@ import { parseTime } from "../../lib/calendar/time";
 import { loadZone } from "../../lib/calendar/zone";
 import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { inSlices, isSliceOver, mapInSlices, type Steps } from "../../ports/slices";
-import { explainOlderAgents } from "../kit/older-agents";
 import { RetryLoop } from "../kit/retry-loop";
 import type { JobsWorld } from "./state";
 import type { Step, StepState } from "../kit/step";
@@ -362,9 +361,6 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
 
   private async startOneOff(job: string, request: OneOffRequest): Promise<OneOffView> {
     this.refuseEarly();
-    // An older agent would start the container without a client, and never end it.
-    const older = explainOlderAgents(this.host, { part: "covey run -it", since: "0.5.0" });
-    if (older !== undefined) throw new ControlError("conflict", older);
     const { scheduler } = this;
     const start = (at: Instant) => scheduler.startOneOff(job, request, at);
     return inTurn(this.host, start, (at) => this.passOn(scheduler.tick(at)));

@@ -8,7 +8,6 @@ import { OwnersFramework } from "./owners";
 
 const owner = { id: "1", stack: "shop" };
 const records = new Map<string, string>();
-const versions = new Map<string, string>();
 let agents: ThreeAgents;
 
 beforeAll(async () => {
@@ -21,7 +20,6 @@ beforeAll(async () => {
     clock: systemClock,
     after: () => undefined,
     desired: () => ({}),
-    agents: () => versions,
     records: {
       read: () => Promise.resolve(records),
       write(changes: ReadonlyMap<string, string | undefined>) {
@@ -35,10 +33,7 @@ beforeAll(async () => {
   const { commands } = new OwnersFramework(host as unknown as FrameworkHost);
   agents.at("n1").control.commandsOf = () => commands as never;
 });
-beforeEach(() => {
-  records.clear();
-  versions.set("n2", "0.5.0");
-});
+beforeEach(() => records.clear());
 afterAll(() => agents.close());
 
 function ask(caller: string, method: "GET" | "PUT" | "DELETE", path = "") {

@@ -41,11 +41,6 @@ export function admittedNode(term: Term, name: string): AdmittedNode {
 function startOf(term: Term, name: string): number {
   const { info } = term.kernel.nodes().get(name) ?? {};
   if (info?.startedAtMs !== undefined) return info.startedAtMs;
-  if (info)
-    throw new ControlError(
-      "conflict",
-      `the agent of '${name}' is too old for 'untilRestart': drain the node without it, and undrain it yourself`,
-    );
   throw new ControlError(
     "recovering",
     `the agent of '${name}' has not attached to this master yet: ask again in a few seconds`,

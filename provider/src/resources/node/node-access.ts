@@ -117,7 +117,7 @@ export async function askAgent(
 
 const askOthersMs = 5000;
 
-/** undefined: no other voter answers, as in a new cluster, or its agent is too old to say. */
+/** undefined: no other voter answers, as in a new cluster. */
 export async function consulVersionOfOthers(access: NodeAccess): Promise<string | undefined> {
   const others = othersOf(access);
   if (others.length === 0) return undefined;
