@@ -26,7 +26,10 @@ export async function underLoad(load: Load, work: () => Promise<void>): Promise<
   }));
   const questions = new Questions(load.nodes, load.name);
   const flow = () =>
-    Promise.all([questions.flow(load.nodes.length > 0 ? enough : 0), ...traffics.map(({ traffic }) => traffic.flows(enough))]);
+    Promise.all([
+      questions.flow(load.nodes.length > 0 ? enough : 0),
+      ...traffics.map(({ traffic }) => traffic.flows(enough)),
+    ]);
   try {
     await flow();
     await work();
@@ -43,9 +46,4 @@ export async function underLoad(load: Load, work: () => Promise<void>): Promise<
     `upgrade: answered ${counts}, ${questions.answered} by DNS (${questions.repeated.length} repeated)\n`,
   );
   return { lost: [...lost, ...questions.failures], repeated: questions.repeated };
-}
-
-/** The addresses of the resources that a plan changes, other than nodes. */
-export function announcedIn(plan: string): string[] {
-  return (plan.match(/(?<=# )covey_(?!node)\w+\.[\w-]+(?= (will|must) be)/g) ?? []).sort();
 }

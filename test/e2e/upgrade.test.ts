@@ -1,8 +1,8 @@
-/** An upgrade from the first release to today's version under load, and back, by the provider. */
+/** An upgrade from the first release through the least one to today's version under load, and back. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { version, type StatusView } from "../../agent/src/contract/index";
+import { leastVersion, version, type StatusView } from "../../agent/src/contract/index";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
 import { type Covey, coveyCli } from "../../scripts/covey";
@@ -10,8 +10,7 @@ import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { haproxyImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
 import { expectDone, TerraformProject } from "./terraform-project";
-import { ask } from "./traffic";
-import { announcedIn, underLoad } from "./upgrade-load";
+import { underLoad } from "./upgrade-load";
 import { webService } from "./web-service";
 
 jest.setTimeout(600_000);
@@ -30,7 +29,7 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     const command = [
       "sh",
       "-uc",
-      "mkdir /www; echo $HOST > /www/index.html; exec httpd -f -p 80 -h /www",
+      "mkdir /www; hostname > /www/index.html; exec httpd -f -p 80 -h /www",
     ];
     const served = { command, cpus: 0.5, depends_on };
     project.write({
@@ -76,9 +75,18 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     rmSync(folder, { recursive: true, force: true });
   });
 
+  test("is refused by today's plan, and takes the step that the refusal names", async () => {
+    await project.use();
+    const { code, text } = await project.plan();
+    expect([code, text]).toEqual([1, expect.stringContaining(`with Covey ${leastVersion} first`)]);
+    await project.use(leastVersion);
+    expectDone(await project.apply());
+    await expectSettledOn(leastVersion);
+  });
+
   test("is upgraded by a plain apply, which loses no request and keeps the services", async () => {
     await project.use();
-    expect(announcedIn((await project.plan()).text)).toEqual(["covey_load_balancer.front"]);
+    expect((await project.plan()).text).toContain("Covey 0.1.0 has stored lone, web. ");
     const host = `${net}.1`;
     const load = {
       listeners: { HTTP: { host, port: 8080 }, TCP: { host, port: 8081 } },
@@ -87,19 +95,9 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     };
     const { lost, repeated } = await underLoad(load, async () => expectDone(await project.apply()));
     expect(lost).toEqual([]);
-    // On each node, Consul ends and port 53 passes to the name server once.
-    expect(repeated.length).toBeLessThanOrEqual(2 * names.length);
+    // Port 53 passes to the new name server once on each node.
+    expect(repeated.length).toBeLessThanOrEqual(names.length);
     await expectSettledOn(version);
-  });
-
-  test("still gives the next container of a service the variable HOST", async () => {
-    const [id = ""] = await idsOf("lone");
-    await run("docker", ["kill", id]);
-    const { text } = await waitFor({ what: "the next container", deadlineMs: 60_000 }, () =>
-      ask({ host: `${net}.1`, port: 8081 }),
-    );
-    expect(text).toContain(`${net}.`);
-    before = await containers();
   });
 
   test("outlives its master's agent, which comes back, and keeps the containers", async () => {
@@ -138,14 +136,14 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
   });
 
   test("is downgraded again, and keeps the services", async () => {
-    await project.use("0.1.0");
+    await project.use(leastVersion);
     expectDone(await project.apply());
-    // If a restart by 0.1.0 is slow, the master starts a spare instance, and ends it again.
+    // If a restart is slow, the master starts a spare instance, and ends it again.
     await waitFor({ what: "only the former containers", deadlineMs: 60_000 }, async () => {
       expect(await containers()).toBe(before);
       return true;
     });
-    await expectSettledOn("0.1.0");
+    await expectSettledOn(leastVersion);
   });
 
   async function expectSettledOn(runs: string): Promise<void> {

@@ -6,7 +6,7 @@ import {
   ensureOldPostgresImage,
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
-import { releasedConstructs } from "../../../scripts/released";
+import { lastRelease, releasedConstructs } from "../../../scripts/released";
 import { waitFor } from "../../../scripts/wait";
 import { type Definition, definitionOf, PostgresMembers, patience } from "./postgres-members";
 
@@ -170,22 +170,20 @@ describe.each([
   });
 });
 
-describe("a database of release 0.2.0", () => {
+describe("a database of the last release", () => {
   beforeAll(begin);
   afterAll(() => db.down());
 
   it("rolls to this program and a newer image, and keeps its major version", async () => {
     const oldImage = await ensureOldPostgresImage(() => undefined);
-    const old = definitionOf({ image: oldImage }, await releasedConstructs("0.2.0"));
-    // Its members ignore the id of a restore, so the new ones must join them where they are.
-    const restored = { COVEY_RESTORE_ID: "1" };
-    for (const member of all) await db.start(member, old, { ...restored, STRICT: "true" });
+    const old = definitionOf({ image: oldImage }, await releasedConstructs(lastRelease));
+    for (const member of all) await db.start(member, old);
     await db.ready(...all);
     await write();
     const image = await ensurePostgresImage(() => undefined);
     const next = definitionOf({ image, parameters: { max_connections: "150" } });
     for (const member of [2, 1, 0]) {
-      await db.replace([member], next, restored);
+      await db.replace([member], next);
       await write();
       await expectRows();
       for (const source of all) await db.exec(source, ...checkBeforeBackup);
@@ -193,7 +191,7 @@ describe("a database of release 0.2.0", () => {
     const replaced = await aReplica();
     await db.stop(replaced);
     db.erase(replaced);
-    await db.start(replaced, next, restored);
+    await db.start(replaced, next);
     await db.ready(...all);
     await expectRows();
     await expectEverywhere("select current_setting('server_version_num')::int / 10000", "15");

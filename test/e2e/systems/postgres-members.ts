@@ -211,11 +211,11 @@ export class PostgresMembers {
     }
   }
 
-  /** Asks the member as the master does. One of release 0.2.0 has no commands for that. */
+  /** Asks the member as the master does. */
   async prepareStop(member: number): Promise<void> {
     const { may_stop: may, before_stop: before } = this.#running.get(member) ?? {};
+    if (!may || !before) throw new Error(`member ${member} does not run`);
     await waitFor(`member ${member} to agree to its stop`, patience, async () => {
-      if (!may || !before) return this.#hasStandby();
       await this.exec(member, ...may.command);
       await this.exec(member, ...before.command);
       return true;
@@ -328,14 +328,6 @@ export class PostgresMembers {
       writeFileSync(source, text.replaceAll(/([$%])\1\{/g, "$1{"));
       return ["--volume", `${source}:${path}:ro`];
     });
-  }
-
-  async #hasStandby(): Promise<boolean> {
-    const count = "select count(*) from pg_stat_replication where sync_state = 'sync'";
-    const { sync_standby: standby } = (await (
-      await fetch(`${consulUrl}/v1/kv/db/uid/sync?raw`)
-    ).json()) as { sync_standby?: string | null };
-    return Boolean(standby) && (await this.sql(await this.primary(), count)) !== "0";
   }
 
   #name(member: number | string): string {

@@ -1,9 +1,10 @@
-/** A Spark and its ZooKeeper that 0.2.0 has deployed are upgraded while an application runs. */
+/** A Spark and its ZooKeeper that the last release has deployed are upgraded while an application runs. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Size } from "@covey/constructs";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { lastRelease } from "../../../scripts/released";
 import { LabCluster, type Program } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { Gates } from "./spark-gates";
@@ -29,7 +30,6 @@ const program: Program = (cluster, covey) => {
     zookeeper,
     conf: lightJava,
   });
-  // 0.2.0 has no `files`.
   const secrets = { "squares.py": readFileSync(join(__dirname, "spark-squares.py"), "utf8") };
   const application = "/run/secrets/squares.py";
   cluster.addJob("squares", spark.submit({ application, args: ["200000"], secrets }));
@@ -48,7 +48,7 @@ async function daemons(): Promise<string[]> {
 beforeAll(async () => {
   images.spark = await ensureSparkImage(() => undefined);
   images.zookeeper = await ensureZooKeeperImage(() => undefined);
-  await place.up(3, Object.values(images), "0.2.0");
+  await place.up(3, Object.values(images), lastRelease);
   await gates.listen(place.lab.plan.machine);
   await deploy();
 });
@@ -57,7 +57,7 @@ afterAll(async () => {
   await place.down();
 });
 
-it("finishes an application that 0.2.0 has started, on new masters and workers", async () => {
+it("finishes an application that the last release has started, on new masters and workers", async () => {
   gates.reset("between");
   const running = runJob("squares", "--", gates.url);
   await gates.reached("between", 1);
