@@ -41,7 +41,7 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly fillFrom?: string;
   /**
-  * `image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`. A change applies from the next move.
+  * `image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`, but on an SSH host a new volume never becomes a directory by itself. A change applies from the next move.
   */
   readonly form?: string;
   /**
