@@ -31,7 +31,7 @@ const moreOrders = () =>
 async function deploy(release: Release, { accessLog = false } = {}): Promise<void> {
   const outcome = await site.deploy((cluster) => {
     const listeners = [{ port, service: addShop(cluster, release, 2) }];
-    cluster.addLoadBalancer("edge", { listeners, everywhere: true, accessLog, errorAlert: true });
+    cluster.addLoadBalancer("edge", { listeners, everywhere: true, accessLog });
   });
   expectDone(outcome);
 }
