@@ -2,7 +2,13 @@
  * All that the console takes from the agent. The contract's index gives only types, because its
  * values would bring the schemas into the page.
  */
-export { backOffMs, consolePaths, keyOf, mayExec, memoryLimitOf } from "../../agent/src/contract/console";
+export {
+  backOffMs,
+  consolePaths,
+  keyOf,
+  mayExec,
+  memoryLimitOf,
+} from "../../agent/src/contract/console";
 export {
   type Backup,
   coveredPeriods,

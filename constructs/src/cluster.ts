@@ -5,7 +5,7 @@ import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
-import { generatedSecret } from "./generated-secrets";
+import { generatedSecret } from "./passwords";
 import type { Host } from "./host";
 import { checked, isLate } from "./late";
 import type { Late } from "./late";

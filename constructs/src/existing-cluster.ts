@@ -1,6 +1,6 @@
 import { DeployTarget } from "./deploy-target";
 import type { Construct } from "./engine";
-import { generatedSecret } from "./generated-secrets";
+import { generatedSecret } from "./passwords";
 import { checked } from "./late";
 import type { Ground } from "./members/ground";
 

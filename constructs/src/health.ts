@@ -119,7 +119,12 @@ const least: Readonly<Record<Exclude<keyof HealthOptions, "port">, number>> = {
   minFailures: 1,
 };
 
-const units: Units<HealthOptions> = { intervalMs: "time", timeoutMs: "time", graceMs: "time", replaceAfterMs: "time" };
+const units: Units<HealthOptions> = {
+  intervalMs: "time",
+  timeoutMs: "time",
+  graceMs: "time",
+  replaceAfterMs: "time",
+};
 
 function checkedTimes(written: Written<HealthOptions, string>): HealthOptions {
   const options = inFull("Health", written, units);

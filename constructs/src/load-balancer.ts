@@ -5,7 +5,7 @@ import { dependOn } from "./depend-on";
 import { Construct, Fn, Token } from "./engine";
 import { LoadBalancer as LoadBalancerResource } from "./generated/load-balancer";
 import type { LoadBalancerHttps } from "./generated/load-balancer";
-import { keptFromEnv } from "./generated-secrets";
+import { keptFromEnv } from "./passwords";
 import { given } from "./given";
 import { type Image, imageOf } from "./image";
 import { checked, holdsAny, isLate, knownOf, listOf, whenKnown } from "./late";

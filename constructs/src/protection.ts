@@ -2,7 +2,6 @@
  * What a program says about the firewall, the encryption and the network of a cluster. The provider
  * gives all three to each node that it reaches over SSH, so only the exceptions are written.
  */
-import type { ClusterProps } from "./cluster";
 import { given } from "./given";
 import { isLate, listOf } from "./late";
 import type { Encryption, Firewall, Network } from "./node";
@@ -10,6 +9,14 @@ import type { Encryption, Firewall, Network } from "./node";
 /** Each part needs the ones before it. */
 const parts = ["firewall", "encryption", "network"] as const;
 type Part = (typeof parts)[number];
+
+/** The props of a cluster that decide about these parts. */
+interface ProtectionProps {
+  readonly firewall?: boolean | Firewall;
+  readonly encryption?: boolean | Encryption;
+  readonly network?: boolean | Network;
+  readonly trustedNetwork?: boolean;
+}
 
 export interface Protection {
   readonly firewall?: Firewall;
@@ -20,7 +27,7 @@ export interface Protection {
 }
 
 /** @throws Error if the props contradict each other */
-export function protectionOf(cluster: string, props: ClusterProps): Protection {
+export function protectionOf(cluster: string, props: ProtectionProps): Protection {
   refuseLate(cluster, props);
   const without = firstLeftOut(props);
   const needy = without && parts.slice(parts.indexOf(without)).find((part) => props[part]);
@@ -40,14 +47,14 @@ export function serversHave({ without }: Protection, part: Part): boolean {
 }
 
 /** A trusted network needs neither a firewall nor encryption, but a program may ask for each. */
-function firstLeftOut(props: ClusterProps): Part | undefined {
+function firstLeftOut(props: ProtectionProps): Part | undefined {
   const isOff = (part: Part): boolean =>
     props[part] === false ||
     (props[part] === undefined && part !== "network" && props.trustedNetwork === true);
   return parts.find(isOff);
 }
 
-function contradictionOf(props: ClusterProps, needy: Part, missing: Part): string {
+function contradictionOf(props: ProtectionProps, needy: Part, missing: Part): string {
   const needs = `${needy} needs the ${missing}`;
   if (props[missing] === false)
     return `has '${missing}: false', but ${needs}: remove '${missing}: false' or '${needy}'`;
@@ -57,7 +64,7 @@ function contradictionOf(props: ClusterProps, needy: Part, missing: Part): strin
 }
 
 /** Systems and services ask at synth what the cluster has. */
-function refuseLate(cluster: string, props: ClusterProps): void {
+function refuseLate(cluster: string, props: ProtectionProps): void {
   const lateParts = { firewall: "allow", encryption: "mtu" } as const;
   for (const part of ["firewall", "encryption"] as const)
     if (isLate(props[part]))

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { Fn, Token } from "./engine";
-import { refuseSecretsIn } from "./generated-secrets";
+import { refuseSecretsIn } from "./passwords";
 import { isLate, mapOf } from "./late";
 
 /** The target of a link: a service, or a system that has clients. */

@@ -301,7 +301,7 @@ export const subjects: readonly Subject[] = [
     sources: [
       ...agent("node/encryption/stages.ts"),
       ...provider(
-        "connection/traffic/ resources/node/machine-needs.ts resources/node/closing-ports.ts resources/node/tunnel-trial.ts resources/node/defaults.ts resources/service/interruptions.ts",
+        "resources/node/traffic/ resources/node/machine-needs.ts resources/node/closing-ports.ts resources/node/tunnel-trial.ts resources/node/defaults.ts resources/service/interruptions.ts",
       ),
     ],
     tests: "switch-on",

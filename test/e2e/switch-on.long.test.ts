@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
-import { callersIn } from "../../provider/src/connection/traffic/callers";
+import { callersIn } from "../../provider/src/resources/node/traffic/callers";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage, repository } from "../../scripts/paths";
 import { waitToPass } from "../../scripts/wait";
@@ -149,7 +149,7 @@ describeWith("Docker", dockerProbe, "switching the defaults of servers on", () =
 
     it("finds the same clients on a kernel that lists them only by netlink", async () => {
       await host("h3").shell(`dig +short @${host("h2").address} web.service.consul`);
-      const script = join(repository, "provider/src/connection/traffic/connections.pl");
+      const script = join(repository, "provider/src/resources/node/traffic/connections.pl");
       const { stdout, stderr } = await host("h2").exec([
         "perl",
         "-e",

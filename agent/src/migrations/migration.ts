@@ -10,7 +10,7 @@ export interface StoredKeys {
 }
 
 /** The new texts. A record without a text is deleted. */
-export interface Rewrites {
+interface Rewrites {
   readonly state?: Iterable<readonly [place: string, text: string]>;
   readonly records?: Iterable<readonly [key: string, text: string | undefined]>;
 }

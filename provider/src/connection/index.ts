@@ -8,7 +8,7 @@ export {
 } from "./install/certificates";
 export type { BootKind } from "./boot/boot-entry";
 export type { KeyPair, NodeCertificateRequest } from "./install/certificates";
-export type { CommandResult, Connection } from "./connection";
+export type { CommandResult, Connection, InterfaceAddress } from "./connection";
 export { findConsul } from "./install/consul";
 export type { ConsulSearch, FoundConsul } from "./install/consul";
 export { checkFirewall, orWithoutFirewall } from "./install/firewall";

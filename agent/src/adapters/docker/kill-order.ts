@@ -14,7 +14,11 @@ const withinShare = 200;
  * volumes therefore counts twice.
  */
 export function oomScoreAdjOf(
-  { memMiB, memLimitMiB = memMiB, volumes = [] }: Pick<TaskSpec, "memMiB" | "memLimitMiB" | "volumes">,
+  {
+    memMiB,
+    memLimitMiB = memMiB,
+    volumes = [],
+  }: Pick<TaskSpec, "memMiB" | "memLimitMiB" | "volumes">,
   machineMiB = machineMemoryMiB(),
 ): number {
   const shareMiB = volumes.length > 0 ? 2 * memMiB : memMiB;

@@ -11,7 +11,10 @@ const row = (local: string, state = "0A"): string =>
   `   0: ${local} ${local.replace(/\w/g, "0")} ${state} 00000000:00000000 00:00000000 00000000     0        0 4711 1 0 100 0 0 10 0`;
 
 function write(file: string, ...rows: string[]): void {
-  writeFileSync(join(proc, "7", file), ["  sl  local_address rem_address   st", ...rows].join("\n"));
+  writeFileSync(
+    join(proc, "7", file),
+    ["  sl  local_address rem_address   st", ...rows].join("\n"),
+  );
 }
 
 beforeEach(() => {

@@ -130,7 +130,10 @@ describe("the master", () => {
   test("a service is tried, put, read, and deleted", async () => {
     expect((await ask("POST", "/v1/services/web/dry-run", { body: web })).status).toBe(200);
     const put = await ask("PUT", "/v1/services/web", { body: web });
-    expect(put).toMatchObject({ status: 200, json: { spec: { name: "web", killGraceMs: 30_000 } } });
+    expect(put).toMatchObject({
+      status: 200,
+      json: { spec: { name: "web", killGraceMs: 30_000 } },
+    });
     expect((await ask("GET", "/v1/services/web")).json).toMatchObject({ spec: { name: "web" } });
     expect((await ask("DELETE", "/v1/services/web")).status).toBe(204);
     expect((await ask("DELETE", "/v1/services/web")).status).toBe(404);

@@ -97,7 +97,7 @@ function endSteps(job: JobState, run: Run, { wallMs }: Instant): void {
       step.end = { ...stepEnd(run), definition: spec && definitionOf(spec), atMs: wallMs };
 }
 
-export function describeEnd({ id, state = "failed", message }: Run): string {
+function describeEnd({ id, state = "failed", message }: Run): string {
   return `run ${id} ${state}: ${message}`;
 }
 

@@ -141,12 +141,15 @@ describe("a node that is short of disk", () => {
     );
   });
 
-  it.each(["old", "web"])("removes the ended container of %s before a larger task", async (taskId) => {
-    machine.add("web", { mebibytes: 20_000 });
-    machine.add("old", { mebibytes: 12_000, isRunning: false, taskId });
-    await machine.run(60_000);
-    expect([[...machine.tenants.keys()], machine.messages.size]).toEqual([["web"], 0]);
-  });
+  it.each(["old", "web"])(
+    "removes the ended container of %s before a larger task",
+    async (taskId) => {
+      machine.add("web", { mebibytes: 20_000 });
+      machine.add("old", { mebibytes: 12_000, isRunning: false, taskId });
+      await machine.run(60_000);
+      expect([[...machine.tenants.keys()], machine.messages.size]).toEqual([["web"], 0]);
+    },
+  );
 
   it("ends nothing if something else has filled it, and names the largest until it has room", async () => {
     machine.others.mebibytes = 39_900;

@@ -129,7 +129,11 @@ function isOpen({ state }: RunView): boolean {
   return state === "waiting" || state === "running";
 }
 
-export async function toEnd(client: CoveyClient, first: RunView, deadline: Deadline): Promise<RunView> {
+export async function toEnd(
+  client: CoveyClient,
+  first: RunView,
+  deadline: Deadline,
+): Promise<RunView> {
   const call = callsUntil(deadline);
   const { job: name, id } = first;
   let run = first;

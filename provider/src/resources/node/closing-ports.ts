@@ -8,7 +8,7 @@ import {
 import type { ServiceView, TaskView } from "@covey/agent/contract";
 import { InstallError, optOut } from "../../connection";
 import type { Connection } from "../../connection";
-import { type Caller, callersOf } from "../../connection/traffic";
+import { type Caller, callersOf } from "./traffic";
 import { allKnown } from "../known";
 import { isIpv4 } from "../validators";
 import { accessInState, clusterClient } from "./node-access";

@@ -4,7 +4,7 @@
  */
 import { wireguard } from "@covey/agent/contract";
 import { InstallError } from "../../connection";
-import { tryDatagram } from "../../connection/traffic";
+import { tryDatagram } from "./traffic";
 import { allKnown } from "../known";
 import type { TunnelEnd } from "../plan/record";
 import { isIpv4 } from "../validators";

@@ -69,7 +69,7 @@ export async function isGoneWithin(target: OsProcess, deadlineMs: number): Promi
 }
 
 /** undefined: the file cannot be read. */
-export function readText(path: string): string | undefined {
+function readText(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch {

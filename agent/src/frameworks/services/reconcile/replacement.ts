@@ -36,7 +36,11 @@ export function replacementsOf(sight: Sight, launches: readonly Launch[]): Repla
  * For each instance that is ending, missing or starting: until when it holds up others, monotonic.
  * An instance that a new master has not heard of yet counts as missing.
  */
-function turnsTaken(sight: Sight, seen: readonly Instance[], launches: readonly Launch[]): number[] {
+function turnsTaken(
+  sight: Sight,
+  seen: readonly Instance[],
+  launches: readonly Launch[],
+): number[] {
   const { spec, search, failures } = sight.service;
   const startMs = stalledMsOf(spec);
   const ofSeen = seen.flatMap((one) => {

@@ -34,7 +34,7 @@ export class FolderChecks {
   }
 
   private async check(spec: ServiceSpec, node: string): Promise<FoldersState> {
-    for (let failures = 0; failures < failuresMost; ) {
+    for (let failures = 0; failures < failuresMost;) {
       const answer = await this.ask(node, imageWantOf(spec)).catch(
         tolerate(this.host, "asking for the folders of an image"),
       );

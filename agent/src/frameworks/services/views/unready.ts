@@ -17,7 +17,10 @@ export function unreadySentence(
   const mayStillStart = ({ wasReady, knownSinceMs, spec: { health } }: Instance): boolean =>
     !wasReady && nowMs < knownSinceMs + (health?.graceMs ?? 0);
   const failing = [...counts.instances.values()].filter(
-    (one) => (one.failingSinceMs ?? nowMs) + patienceMs <= nowMs && counts.isAlive(one) && !mayStillStart(one),
+    (one) =>
+      (one.failingSinceMs ?? nowMs) + patienceMs <= nowMs &&
+      counts.isAlive(one) &&
+      !mayStillStart(one),
   );
   const [first] = failing;
   if (!first) return undefined;

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { firewall } from "@covey/agent/contract";
-import type { CommandResult, Connection } from "../connection";
+import type { CommandResult, Connection } from "../../../connection";
 import scripts from "./generated.json";
 
 interface End {
@@ -11,7 +11,7 @@ interface End {
 }
 
 /** `unknown`: a machine cannot take part, as without Perl, or with the port in use. */
-export type Arrival =
+type Arrival =
   { readonly kind: "arrived"; readonly from: string } | { readonly kind: "lost" | "unknown" };
 
 const sendEveryMs = 100;

@@ -1,7 +1,7 @@
 /** Finds the other machines that have connected to a machine. */
 import { BlockList, isIPv6 } from "node:net";
 import { firewall } from "@covey/agent/contract";
-import type { Connection, InterfaceAddress } from "../connection";
+import type { Connection, InterfaceAddress } from "../../../connection";
 import scripts from "./generated.json";
 
 export interface Caller {

@@ -1,2 +1,0 @@
-export { type Caller, callersOf } from "./callers";
-export { type Arrival, tryDatagram } from "./datagram";

@@ -1,0 +1,2 @@
+export { type Caller, callersOf } from "./callers";
+export { tryDatagram } from "./datagram";
