@@ -18,7 +18,9 @@ export function keptFromEnv(code: string): string {
 
 /** @throws Error that begins with `title` if a variable has a generated password */
 export function refuseSecretsIn(title: string, env: Readonly<Record<string, string>> = {}): void {
-  const late = isLate(env) ? [] : Object.entries(env).filter(([, value]) => isLate(value));
+  // A program in JavaScript may give a number.
+  const entries: [string, unknown][] = isLate(env) ? [] : Object.entries(env);
+  const late = entries.filter(([, value]) => isLate(value));
   const [name] =
     late.find(([, value]) => [...codes].some((code) => String(value).includes(code))) ?? [];
   if (name === undefined) return;

@@ -254,15 +254,13 @@ export class Service extends Workload implements Linkable {
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages", "scratch"),
-      ...(config.readiness === false && { awaitPort: false }),
       ...this.ofDomains(config),
       ...this.ofSystems(config),
-      ...this.optional(),
+      ...this.optional(config),
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
     this.runningImage = config.formerImages ? this.resource.image : this.image;
-    if (typeof job === "object") dependOn(this.resource, job);
-    for (const one of config.dependsOn ?? []) dependOn(this.resource, one);
+    this.deployAfter(config);
   }
 
   /**
@@ -286,6 +284,11 @@ export class Service extends Workload implements Linkable {
   /** Deploys the service after `node`, and destroys it before. */
   dependOn(node: Node): void {
     dependOn(this.resource, node);
+  }
+
+  private deployAfter({ beforeUpdate: job, dependsOn = [] }: ServiceProps): void {
+    if (typeof job === "object") dependOn(this.resource, job);
+    for (const one of dependsOn) dependOn(this.resource, one);
   }
 
   private count(props: ServiceProps): Partial<ServiceResourceConfig> {
@@ -332,13 +335,14 @@ export class Service extends Workload implements Linkable {
     });
   }
 
-  private optional(): Partial<ServiceResourceConfig> {
+  private optional({ readiness }: ServiceProps): Partial<ServiceResourceConfig> {
     return {
       ...(this.everywhere && { everywhere: this.everywhere }),
       ...(holdsAny(this.tags) && { tags: listOf(this.tags) }),
       ...(this.exclusive && { exclusive: this.exclusive }),
       ...(this.health && { health: healthOf(this.name, this.health, this.ports) }),
       ...(this.readiness && { readiness: readinessOf(this.name, this.readiness, this.ports) }),
+      ...(readiness === false && { awaitPort: false }),
       ...(this.beforeUpdate !== undefined && { beforeUpdate: this.beforeUpdate }),
       ...(this.revision !== undefined && { revision: this.revision }),
     };

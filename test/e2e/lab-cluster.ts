@@ -5,6 +5,7 @@ import * as today from "@covey/constructs";
 import type { Cluster, ClusterProps, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { errorMessage } from "../../agent/src/model/error-message";
+import { given } from "../../constructs/src/given";
 import { coveyCli } from "../../scripts/covey";
 import { Lab } from "../../scripts/lab/lab";
 import { releasedConstructs, type ReleasedVersion } from "../../scripts/released";
@@ -113,19 +114,14 @@ export class LabCluster {
   }
 
   #clusterProps(): ClusterProps {
-    const { voters = 3, isStranger = false, encryption, network, prepare } = this.options;
+    const { voters = 3, isStranger = false } = this.options;
     const { firewall = isStranger ? undefined : { allow: [this.lab.plan.machine] } } = this.options;
     return {
       name: "lab",
-      ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
       voters,
-      ...(this.options.backup && { backup: this.options.backup }),
-      ...(this.options.notify !== undefined && { notify: this.options.notify }),
-      ...(this.options.logs && { logs: this.options.logs }),
+      ...given(this.options, "secretsVersion", "backup", "notify", "logs"),
+      ...given(this.options, "encryption", "network", "prepare"),
       ...(firewall !== undefined && { firewall }),
-      ...(encryption !== undefined && { encryption }),
-      ...(network !== undefined && { network }),
-      ...(prepare !== undefined && { prepare }),
     };
   }
 

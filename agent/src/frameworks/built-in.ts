@@ -71,12 +71,11 @@ export interface FrameworkAdapters {
 
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
 export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
+  const { catalog, askMember, askSelfTest, askFolders } = adapters;
   return (hostOf) => {
-    const images: ImagesFramework = new ImagesFramework(
-      hostOf(imagesFramework.name),
-      adapters.images,
-      () => [services, jobs, volumes],
-    );
+    const users = () => [services, jobs, volumes];
+    const imagesHost = hostOf(imagesFramework.name);
+    const images: ImagesFramework = new ImagesFramework(imagesHost, adapters.images, users);
     const servicesHost = hostOf(servicesFramework.name);
     const facts = factsOf(servicesHost, {
       explainImage: (image, node) => images.explain(image, node),
@@ -89,10 +88,10 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       { services: () => services, changed: () => domains.changed() },
     );
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
-      catalog: adapters.catalog,
-      askMember: adapters.askMember,
-      askSelfTest: adapters.askSelfTest,
-      askFolders: adapters.askFolders,
+      catalog,
+      askMember,
+      askSelfTest,
+      askFolders,
       certificates,
       domains: {
         claim: (spec, store) => domains.claims.claim(spec, store),
@@ -112,7 +111,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
     const volumes = volumesOn(hostOf(volumesFramework.name), adapters, { images, services, jobs });
-    const others = { jobs: jobs.commands, volumes, catalog: adapters.catalog };
+    const others = { jobs: jobs.commands, volumes, catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
     const [maintenance, network] = [maintenanceFramework.name, networkFramework.name];
@@ -124,7 +123,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [certificatesFramework.name, certificates],
       [imagesFramework.name, images],
       [backupsFramework.name, backups],
-      [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
+      [maintenance, new MaintenanceFramework(hostOf(maintenance), askMember)],
       [ownersFramework.name, owners],
       [domainsFramework.name, domains],
       [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],

@@ -32,7 +32,6 @@ import { MigratingStore } from "../runtime/migrating-store";
 import { CoveyNode, type NodeWorld } from "../runtime/node";
 import { alertsOf } from "./alerts";
 import { firewallPart } from "./parts/firewall";
-import { requestWatch } from "./parts/routes";
 import { partsOf, type Parts } from "./parts/index";
 import type { PartContext } from "./part";
 import { Peers } from "./peers";
@@ -155,7 +154,6 @@ function worldOf(context: PartContext, parts: Parts): Omit<NodeWorld, "transport
   return {
     ...parts.world,
     firewall: { beforeStart: parts.all.beforeTaskStarts },
-    watchRequests: requestWatch(context),
     clock: systemClock,
     log,
     disk,

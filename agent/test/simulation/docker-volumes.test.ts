@@ -77,7 +77,10 @@ it("an update of two instances leaves one running", async () => {
   await deploy({ ...db, instances: 2 });
   await world.put({ ...db, instances: 2, image: "db:2" });
   const counts = new Set<number>();
-  await world.until(() => counts.add(nodes().length) && images().join() === "db:2,db:2", 60_000);
+  await world.until(() => {
+    counts.add(nodes().length);
+    return images().join() === "db:2,db:2";
+  }, 60_000);
   expect([...counts].sort()).toEqual([1, 2]);
 });
 
@@ -110,6 +113,7 @@ it("a home that has left the cluster is given up", async () => {
   await cluster.pass(200_000);
   await world.settled(world.masterControl().forget(home));
   await cluster.until("another node", () => nodes().length === 1);
+  expect(nodes()).not.toContain(home);
 });
 
 it("with a volume on the network, the successor starts first, and on any node", async () => {
@@ -117,6 +121,8 @@ it("with a volume on the network, the successor starts first, and on any node", 
   await world.put({ ...db, image: "db:2" });
   await cluster.until("both versions", () => nodes().length === 2);
   await cluster.settled();
-  world.powerOff(nodes().at(-1)!);
+  const lost = nodes().at(-1)!;
+  world.powerOff(lost);
   await cluster.until("another node", () => images().join() === "db:2", 300_000);
+  expect(nodes()).not.toContain(lost);
 });

@@ -25,7 +25,7 @@ class Shop {
     const shop = new Shop(await new VolumeCluster(`health ${seed}`, 3).start());
     if (service.volumes) await shop.cluster.declare("data", { members: service.instances ?? 3 });
     await shop.put(service);
-    await shop.until("the first version", () => shop.view().phase === "running");
+    await shop.watchUntil("the first version", () => shop.view().phase === "running");
     await shop.pass(15_000);
     shop.fewestRunning = shop.fewestInDns = Infinity;
     return shop;
@@ -67,7 +67,8 @@ class Shop {
     await this.world.until(() => this.look() && false, ms, 250);
   }
 
-  until(what: string, holds: () => boolean, withinMs = 3 * minute): Promise<number> {
+  /** Lets simulated time pass until the condition holds, and looks at the instances meanwhile. */
+  watchUntil(what: string, holds: () => boolean, withinMs = 3 * minute): Promise<number> {
     return this.world.waitFor(what, () => this.look() && holds(), withinMs);
   }
 
@@ -107,10 +108,10 @@ describe("a service with a health check", () => {
     eachShop(5, { health }, async (shop) => {
       const before = shop.ids();
       shop.setFault(() => hangs);
-      await shop.until("an empty DNS", () => shop.inDns() === 0, 4000);
+      await shop.watchUntil("an empty DNS", () => shop.inDns() === 0, 4000);
       await shop.pass(shop.world.random.between(30_000, 110_000));
       shop.setFault(() => undefined);
-      await shop.until("all in DNS", () => shop.inDns() === 3, 2000);
+      await shop.watchUntil("all in DNS", () => shop.inDns() === 3, 2000);
       await shop.pass(minute);
       expect([...shop.seen].sort()).toEqual(before.sort());
     }));
@@ -135,7 +136,7 @@ describe("a service with a health check", () => {
         fewestStarted = Math.min(fewestStarted, old + shop.inDns());
         return old === 0 && shop.inDns() === 3;
       };
-      await shop.until("three new instances", isRenewed, 10 * minute);
+      await shop.watchUntil("three new instances", isRenewed, 10 * minute);
       // Each is hung or serves, except the one that is being replaced.
       expect(fewestStarted).toBe(2);
       expect(shop.seen.size).toBe(6);
@@ -149,20 +150,20 @@ describe("a service with a health check", () => {
       await shop.pass(6 * minute);
       expect(shop.seen.size).toBe(4);
       const allAreNew = () => shop.ids().every((id) => !first.has(id));
-      await shop.until("the turn of each", allAreNew, 10 * minute);
+      await shop.watchUntil("the turn of each", allAreNew, 10 * minute);
       expect(shop.fewestRunning).toBe(2);
       expect(shop.world.services().why("web").failures[0]).toMatchObject({
         reason: "unhealthy",
         message: expect.stringContaining("HTTP / on port 'http': answered 500") as string,
       });
       shop.setFault(() => undefined);
-      await shop.until("all in DNS", () => shop.inDns() === 3, 2 * minute);
+      await shop.watchUntil("all in DNS", () => shop.inDns() === 3, 2 * minute);
     }));
 
   it("keeps the instances that recover while they wait for their turn", () =>
     eachShop(3, { health }, async (shop) => {
       shop.setFault(() => hangs);
-      await shop.until("the first successor", () => shop.seen.size === 4);
+      await shop.watchUntil("the first successor", () => shop.seen.size === 4);
       shop.setFault((_, ageMs) => (ageMs < 5000 ? nothingListens : undefined));
       await shop.pass(3 * minute);
       expect([shop.seen.size, shop.inDns()]).toEqual([4, 3]);
@@ -189,7 +190,7 @@ describe.each<[string, Partial<ServiceInput>, string]>([
     eachShop(3, one, async (shop) => {
       shop.setFault(startsIn(shop.world.random.between(minute, 4.5 * minute)));
       await shop.put({ ...one, image: "web:2" });
-      await shop.until("the update", () => shop.view().phase === "running", 5 * minute);
+      await shop.watchUntil("the update", () => shop.view().phase === "running", 5 * minute);
       expect(shop.view()).toMatchObject({ spec: { image: "web:2" }, failures: 0 });
       expect(shop.fewestInDns).toBe(1);
     }));
@@ -199,17 +200,21 @@ describe.each<[string, Partial<ServiceInput>, string]>([
       const old = shop.ids();
       shop.setFault(startsIn(7 * minute));
       await shop.put({ ...one, image: "web:2" });
-      await shop.until("the rollback", () => shop.view().rolledBack !== undefined, 5.1 * minute);
+      await shop.watchUntil(
+        "the rollback",
+        () => shop.view().rolledBack !== undefined,
+        5.1 * minute,
+      );
       const { why, failures } = shop.view().rolledBack!;
       expect(why).toContain("no further instance became healthy within 5 min");
       expect(why).toContain(advice);
       expect(failures[0]?.message).toContain("port 'http': connection refused");
-      await shop.until("the end of the new instance", () => shop.ids().length === 1);
+      await shop.watchUntil("the end of the new instance", () => shop.ids().length === 1);
       expect(shop.ids()).toEqual(old);
 
       const patient = { ...(checks.health ?? { ...health, kind: "tcp" }), graceMs: 15 * minute };
       await shop.put({ ...one, image: "web:2", health: patient });
-      await shop.until("the update", () => shop.view().phase === "running", 8 * minute);
+      await shop.watchUntil("the update", () => shop.view().phase === "running", 8 * minute);
       expect(shop.view()).toMatchObject({ spec: { image: "web:2" }, failures: 0 });
       expect(shop.fewestInDns).toBe(1);
     }));
@@ -223,7 +228,7 @@ describe("a service that was stored without the check of its port", () => {
     eachShop(3, unchecked, async (shop) => {
       await shop.put({});
       const areChecked = () => shop.running().every(({ spec }) => spec.readiness?.passive);
-      await shop.until("checked instances", areChecked);
+      await shop.watchUntil("checked instances", areChecked);
       expect(shop.fewestInDns).toBe(3);
     }));
 
@@ -232,7 +237,11 @@ describe("a service that was stored without the check of its port", () => {
       const old = shop.ids().sort();
       shop.setFault(() => nothingListens);
       await shop.put({});
-      await shop.until("the rollback", () => shop.view().rolledBack !== undefined, 5.1 * minute);
+      await shop.watchUntil(
+        "the rollback",
+        () => shop.view().rolledBack !== undefined,
+        5.1 * minute,
+      );
       await shop.put(unchecked);
       await shop.pass(minute);
       expect([shop.ids().sort(), shop.fewestInDns]).toEqual([old, 3]);
@@ -249,10 +258,10 @@ describe("a service that was stored without the check of its port", () => {
       const [first = ""] = shop.ids();
       for (const { engine } of shop.world.machines.values())
         if (engine.ofTask(first)) engine.exit(first, { exitCode: 1 });
-      await shop.until("the advice", () => /readiness: false/.test(shop.view().problem ?? ""));
+      await shop.watchUntil("the advice", () => /readiness: false/.test(shop.view().problem ?? ""));
       expect(shop.inDns()).toBe(0);
       await shop.put({ ...withVolume, ...unchecked });
-      await shop.until("DNS", () => shop.inDns() === 1, 5000);
+      await shop.watchUntil("DNS", () => shop.inDns() === 1, 5000);
       expect(shop.seen.size).toBe(2);
     }));
 });

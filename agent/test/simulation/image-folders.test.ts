@@ -89,7 +89,10 @@ it("without a rollback the old instance stays, and the service says why", async 
   await world.put({ ...exclusive, rollback: false, image: "web:2" });
   await cluster.pass(400_000);
   expect(running()).toEqual(before);
-  expect(view()).toMatchObject({ phase: "unplaceable", problem: expect.stringMatching(/VOLUME/) });
+  expect(view()).toMatchObject({
+    phase: "unplaceable",
+    problem: expect.stringMatching(/VOLUME/) as string,
+  });
 });
 
 it("the old instance serves during a long pull, which is no reason for a rollback", async () => {

@@ -1,5 +1,7 @@
 /** Redmine and Gitea from a program without flags: closed, encrypted, and whole after bad days. */
+import { inspect } from "node:util";
 import { defaultPorts } from "../../../agent/src/contract/limits";
+import { errorMessage } from "../../../agent/src/model/error-message";
 import { waitFor, waitToPass } from "../../../scripts/wait";
 import { capture } from "../encryption/capture";
 import { acceptsFrom, openToStrangers } from "../open-ports";
@@ -59,8 +61,7 @@ async function failuresDuring(
   const ended = work.finally(() => (isDone = true));
   const failures: string[] = [];
   const repeat = async (request: () => Promise<unknown>): Promise<void> => {
-    while (!isDone)
-      await request().catch((error: Error) => failures.push(String(error.cause ?? error)));
+    while (!isDone) await request().catch((error: unknown) => failures.push(inspect(error)));
   };
   await Promise.all([ended, ...requests.map(repeat)]);
   return failures;
@@ -140,11 +141,13 @@ it("a table lock of 30 s kills nothing, and fails no request", async () => {
 
 it("a version that never listens is rolled back, and fails no request", async () => {
   await project.release("redmine", 'CMD ["sleep", "infinity"]');
-  const refused = expect(project.deploy()).rejects.toMatchObject({
-    cause: { message: expect.stringMatching(/rolled\s+back[^]*3000|3000[^]*rolled\s+back/) },
-  });
+  const outcome = project.deploy().then(
+    () => "the deploy has succeeded",
+    (error: unknown) => errorMessage((error as Error).cause),
+  );
   const [first = ""] = addresses();
-  expect(await failuresDuring(refused, [() => redmine.download(first)])).toEqual([]);
+  expect(await failuresDuring(outcome, [() => redmine.download(first)])).toEqual([]);
+  expect(await outcome).toMatch(/rolled\s+back[^]*3000|3000[^]*rolled\s+back/);
   await project.release("redmine", "ENV RELEASE=2");
   await project.deploy();
 });

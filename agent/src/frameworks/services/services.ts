@@ -215,9 +215,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
   }
 
-  private mayHaveFormer(spec: ServiceSpec): boolean {
-    if (this.host.recovering()) return false;
-    return this.versions.fallback({ ...spec, rollback: true }, specVersion(spec)) !== undefined;
+  private findFormer(spec: ServiceSpec): void {
+    if (this.host.recovering()) return;
+    const former = this.versions.fallback({ ...spec, rollback: true }, specVersion(spec));
+    if (former !== undefined) this.formers.begin(spec);
   }
 
   /** The history has the latest number of instances, which may be 0 for a migration without them. */
@@ -391,7 +392,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         break;
       }
       case "former-version":
-        if (this.mayHaveFormer(request.spec)) this.formers.begin(request.spec);
+        this.findFormer(request.spec);
         break;
       case "folders":
         this.folders?.begin(request.spec, request.node);

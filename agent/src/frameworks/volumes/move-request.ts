@@ -31,8 +31,7 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
   if (move && !isSwitched(move) && (to ?? move.other.node) === move.other.node) return [];
   if (isConversion(request)) return [converted(registry, account, request)];
   const { volumes, services } = companionsOf(registry, volume);
-  const target =
-    to === from ? undefined : chooseTarget({ registry, account }, request, { volumes, services });
+  const target = to === from ? undefined : chooseTarget(account, request, { volumes, services });
   const group = registry.host.random.hex(4);
   return volumes.flatMap((one) => {
     const before = one.states[number];
@@ -111,7 +110,7 @@ export function mountedTogether<User extends Pick<TaskSpec, "volumes">>(
 }
 
 function chooseTarget(
-  { registry, account }: { readonly registry: Registry; readonly account: DiskAccount },
+  account: DiskAccount,
   { volume, number, from, to }: Request,
   { volumes, services }: ReturnType<typeof companionsOf>,
 ): string {

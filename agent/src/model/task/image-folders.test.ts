@@ -15,7 +15,7 @@ test.each<[string, string[], Parameters<typeof lostFolders>[1], string[], string
   ["its parent is scratch", ["/var/log/x", "/var/logs"], {}, ["/var/log"], ["/var/logs"]],
   ["all is scratch but a mount's content", [`${pg}/data`, "/x"], at(pg), ["/"], [`${pg}/data`]],
   ["it is scratch within a mount", [`${pg}/data`], at(pg), [`${pg}/data`], []],
-])("the lost folders if %s", (_, declared, task, scratch, lost) => {
+])("the lost folders if %s", (_, ...[declared, task, scratch, lost]) => {
   expect(lostFolders(declared, task, scratch)).toEqual(lost);
 });
 

@@ -1,3 +1,4 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/mesh/member";
 import type { OpenRequests, StopAnswer, StopQuestion } from "../../model/open-requests";
@@ -8,7 +9,7 @@ import { type Heard, heldUntilMs, type Sight } from "./stop-verdict";
 
 const masterWithinMs = 2000;
 /** HAProxy lists all its requests for each answer, so a long wait asks less often. */
-const pause = { firstMs: 100, mostMs: 1000 };
+const pause = { firstMs: 100, maxMs: 1000, factor: 1.5 };
 
 export interface StopWorld {
   readonly clock: Clock;
@@ -61,17 +62,16 @@ export class StopWaits implements RequestWaits {
     let heard: Heard | undefined;
     const leftMs = (): number =>
       heldUntilMs({ wait, fromMs, heard, isGone: this.isGone(node) }) - clock.nowMs();
-    for (let pauseMs = pause.firstMs; leftMs() > 0;) {
+    for (let attempt = 0; leftMs() > 0; attempt++) {
       const asked = this.ask(node).then((answer) => (heard = answer ?? heard));
       const state = { isOpen: true };
       void asked.then(() => (state.isOpen = false));
       // A dead node never answers, so the mesh must end this wait.
       while (state.isOpen && leftMs() > 0)
-        await withinMs(clock, Math.min(leftMs(), pause.mostMs), asked);
+        await withinMs(clock, Math.min(leftMs(), pause.maxMs), asked);
       if (leftMs() <= 0) break;
       const earlyMs = fromMs - clock.nowMs();
-      await sleep(clock, earlyMs > 0 ? earlyMs : Math.min(pauseMs, leftMs()));
-      pauseMs = Math.min(pause.mostMs, pauseMs * 1.5);
+      await sleep(clock, earlyMs > 0 ? earlyMs : Math.min(backOffMs(pause, attempt), leftMs()));
     }
     if (wait === "answered" && heard?.open)
       log.warn("an instance stops although a load balancer has open requests to it", {

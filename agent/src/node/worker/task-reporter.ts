@@ -203,7 +203,7 @@ export class TaskReporter {
       if (hasRecovered) this.publish(task, false, "not ready");
       return;
     }
-    const note = name === "readiness" && !passing ? `not ready: ${said}` : said;
+    const note = noteOf(name, passing, said);
     // The notes of other checks may differ each time, and each status costs the master.
     const isNews = task.spec[name]?.passive === true && note !== task.status.message;
     if (task.healthy !== healthy || isNews) this.publish(task, healthy, note);
@@ -225,6 +225,10 @@ export class TaskReporter {
       this.kick(task);
     } else if (task.status.reason !== "unhealthy") this.publish(task, false, note, "unhealthy");
   }
+}
+
+function noteOf(name: CheckName, passing: boolean, said: string): string {
+  return name === "readiness" && !passing ? `not ready: ${said}` : said;
 }
 
 function isChecked({ health, readiness }: TaskSpec): boolean {

@@ -20,7 +20,7 @@ import { networkPart } from "./network";
 import { type NodePart, type PartContext, combine } from "../part";
 import { principalsPart } from "./principals";
 import { renewalPart } from "./renewal";
-import { routesPart } from "./routes";
+import { requestWatch, routesPart } from "./routes";
 import { NodeSelfTest } from "./self-test";
 import { shortagePart } from "./shortage";
 import { taskAccessPart } from "./task-access";
@@ -29,7 +29,7 @@ import { volumesPart } from "./volumes";
 export interface Parts {
   readonly all: Required<NodePart>;
   /** The core and the built-in frameworks get these members from single parts. */
-  readonly world: Pick<NodeWorld, "containers" | "volumes" | "addresses">;
+  readonly world: Pick<NodeWorld, "containers" | "volumes" | "addresses" | "watchRequests">;
   readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul" | "consulVersion">;
   readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
 }
@@ -41,17 +41,11 @@ export interface Parts {
 export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const consul = consulPart(context);
   const { network, encryption, links } = networkingOf(context);
-  const images = imagesPart(context);
-  const logs: LogsPart = logsPart(context, () => containers);
-  const containers = connectDocker({
-    ...context.docker,
-    exits: followExits,
-    openBlob: images.open,
-    beforeRemoval: logs.beforeRemoval,
-  });
+  const { images, logs, containers } = containersOf(context);
   const volumes = volumesPart(context, containers, images.open);
   const folders = imageFoldersPart(context, containers);
   const backups = new NodeBackups(context, images);
+  const tasksVolumes = backups.around(volumes.tasks);
   const selfTest = new NodeSelfTest(context, consul.managed, encryption.core, {
     network: network.core,
     setRules: combine([firewall, links]).beforeTaskStarts,
@@ -59,6 +53,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const history = historyPart(context);
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
+  const watchRequests = requestWatch(context);
   return {
     all: combine([
       // It comes first, because a volume on Ceph sends data as soon as it is mounted.
@@ -88,7 +83,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       consolePart(context),
       compatPart(context, taskAccess.output),
     ]),
-    world: { containers, volumes: backups.around(volumes.tasks), addresses: network.core },
+    world: { containers, volumes: tasksVolumes, addresses: network.core, watchRequests },
     options: {
       certificateEnds: renewal.ends,
       recoverConsul: consul.recover,
@@ -105,6 +100,19 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       askSelfTest: (node) => selfTest.askNode(node),
     },
   };
+}
+
+/** Docker loads the cluster's images, and the logs are copied before a container is removed. */
+function containersOf(context: PartContext) {
+  const images = imagesPart(context);
+  const logs: LogsPart = logsPart(context, () => containers);
+  const containers = connectDocker({
+    ...context.docker,
+    exits: followExits,
+    openBlob: images.open,
+    beforeRemoval: logs.beforeRemoval,
+  });
+  return { images, logs, containers };
 }
 
 /** The tunnel carries the cluster network, whose subnet it announces. The links follow both. */

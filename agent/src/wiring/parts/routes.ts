@@ -32,8 +32,8 @@ export function routesPart({ log, docker, peers, node }: PartContext): NodePart 
           peers.asMaster().commandsOf(domainsFramework).routes(from, question),
       }),
       serve(stopService, {
-        Balancers: async (question) =>
-          peers.asMaster().commandsOf(domainsFramework).balancers(question),
+        Balancers: (question) =>
+          Promise.resolve(peers.asMaster().commandsOf(domainsFramework).balancers(question)),
         OpenRequests: ({ servers }) => requests.to(servers),
       }),
     ],

@@ -67,7 +67,7 @@ function checked(said: object, { image, cpus, memMiB, ports, network }: TaskSpec
     throw new TaskRefused(`data: covey.${clip(other)} is not supported; use ${extras.join(", ")}`);
   const shape = { name: "task", image, instances: 1, cpus, memMiB, ports, network };
   const health =
-    "health" in said && said.health instanceof Object
+    "health" in said && typeof said.health === "object" && said.health !== null
       ? { health: { ...mesosPace, ...said.health } }
       : {};
   const result = serviceSchema.safeParse({ ...shape, ...said, ...health, awaitPort: false });

@@ -20,6 +20,6 @@ it.each([
   });
   expect(judge(judged, counts, { nowMs: againMs, wallMs: 0 })).toEqual({
     kind: "bad",
-    why: expect.stringContaining(why),
+    why: expect.stringContaining(why) as string,
   });
 });

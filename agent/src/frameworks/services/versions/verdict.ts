@@ -79,10 +79,7 @@ function judgeCanary(judged: Judged, counts: InstanceCounts, canary: number, at:
 function judgeUnfinished(judged: Judged, at: Instant): Verdict {
   const { service } = judged;
   const { spec, holds, failures, progress } = service;
-  const job = holdFor(holds, "job")?.job;
-  if (job?.state === "failed")
-    return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${job.message}` };
-  const refusal = holdFor(holds, "folders")?.explain?.().problem;
+  const refusal = refusalBeforeStart(service);
   if (refusal !== undefined) return { kind: "bad", why: refusal };
   if (isBlocked(holds, "new-version")) return { kind: "open", againMs: Infinity };
   // Instances that end together once may have had a common cause outside of them.
@@ -90,6 +87,13 @@ function judgeUnfinished(judged: Judged, at: Instant): Verdict {
   if (failed) return failed;
   const sinceMs = (progress?.atMs ?? at.nowMs) + (spec.update?.pauseMs ?? 0);
   return judgeWait(judged, sinceMs, at);
+}
+
+/** Why no instance of this version may start. */
+function refusalBeforeStart({ spec, holds }: ServiceState): string | undefined {
+  const job = holdFor(holds, "job")?.job;
+  if (job?.state === "failed") return `job '${spec.beforeUpdate ?? ""}' failed: ${job.message}`;
+  return holdFor(holds, "folders")?.explain?.().problem;
 }
 
 function judgeFailures({ version, failures }: ServiceState): Verdict | undefined {

@@ -8,12 +8,11 @@ import { stopsFirst, wantsNone } from "./broken-nodes";
  * first, that is too late, because its own folders end with it. So its node looks at the image before.
  */
 export function imageFolders(sight: Sight): Hold | undefined {
-  const { service, counts, cluster } = sight;
+  const { service, counts } = sight;
   const { spec, version, answers } = service;
   const { state = "pulling", message } = answers.folders ?? {};
-  if (state === "accepted" || counts.alive === counts.good || !cluster.master?.asksFolders)
-    return undefined;
-  if (!isUntried(sight) || !(state === "refused" || stopsFirst(sight))) return undefined;
+  if (state === "accepted" || !isUntriedUpdate(sight)) return undefined;
+  if (state !== "refused" && !stopsFirst(sight)) return undefined;
   const old = [...counts.instances.values()].filter(
     (one) => counts.isAlive(one) && one.version !== version,
   );
@@ -28,4 +27,9 @@ export function imageFolders(sight: Sight): Hold | undefined {
       ? { explain: () => ({ problem: message }) }
       : { requests: [{ kind: "folders", spec, node: first.node }] }),
   };
+}
+
+function isUntriedUpdate(sight: Sight): boolean {
+  const { counts, cluster } = sight;
+  return counts.alive !== counts.good && cluster.master?.asksFolders === true && isUntried(sight);
 }
