@@ -34,6 +34,8 @@ interface Setting {
   readonly outside?: "h1" | "h4";
   /** The server to which the domains lead. Default: `h2`. */
   readonly entry?: string;
+  /** The size of each host's disk. Default: 10 GiB. */
+  readonly diskMib?: number;
 }
 
 /** A new user who follows docs/start/tutorial.md on three hosts of a lab. */
@@ -80,7 +82,7 @@ export class TutorialReader {
   }
 
   /** Provides all that the page asks for at its top. */
-  async setUp({ cloud, outside = "h1", entry = "h2" }: Setting): Promise<void> {
+  async setUp({ cloud, outside = "h1", entry = "h2", diskMib = 10_240 }: Setting): Promise<void> {
     const { lab, user } = this;
     if (findProgram("psql") === undefined) await installPackages(["postgresql-client"]);
     await ensureCaddy();
@@ -89,7 +91,7 @@ export class TutorialReader {
       "ghcr.io/zalando/spilo-18:4.1-p2": await ensureUnwarnedPostgresImage(quiet),
       "restic/restic:0.18.1": await ensureResticImage(quiet),
     };
-    await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib: 10_240, cloud });
+    await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib, cloud });
     const [packed] = await Promise.all([packForNpm(user.folder), this.#provideImages()]);
     const authority = new AcmeServer(lab.host(outside));
     const root = await authority.start();

@@ -26,7 +26,8 @@ beforeAll(async () => {
   [redmine, gitea] = [redmineOf(reader), giteaOf(reader)];
   await ensureRedmineImage();
   await ensureGiteaImage();
-  await reader.setUp({ cloud: false, outside: "h4" });
+  // The disks are those of a cloud's smallest server, so PostgreSQL's default size fits.
+  await reader.setUp({ cloud: false, outside: "h4", diskMib: 40_960 });
   await project.create();
   await writeFiles(reader);
 });
