@@ -132,6 +132,12 @@ describe("the services framework, outside of the master", () => {
     await bench.until("none", () => (bench.cluster.tasks().length === 0 ? true : undefined));
   });
 
+  it("lets the node look for an image's folders that would be lost", async () => {
+    await new Outside(web(1, { scratch: ["/cache"] })).whole(1);
+    const tasks = [...bench.cluster.agents.values()].flatMap((agent) => [...agent.tasks.values()]);
+    expect(tasks.map(({ spec }) => spec.folderCheck)).toEqual([{ scratch: ["/cache"] }]);
+  });
+
   it("finds its tasks again after a change of master, and in a new process, and restarts none", async () => {
     const outside = new Outside(web(2));
     const before = await outside.whole(2);

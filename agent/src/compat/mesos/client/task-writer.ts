@@ -76,6 +76,7 @@ function extrasOf(spec: TaskSpec): object {
     sharedPorts: sharedPorts.length === 0 ? undefined : sharedPorts,
     tags: tags.length === 0 ? undefined : tags,
     exclusive: labels[taskLabels.exclusive] === undefined ? undefined : true,
+    scratch: spec.folderCheck?.scratch,
   };
 }
 

@@ -13,10 +13,17 @@ const inMessages: readonly string[] = [
 
 /** The rest of the template, by the names of `PUT /v1/services/NAME`. */
 export const templateExtras = Object.keys(templateFields).filter(
-  (name) => !inMessages.includes(name),
+  (name) => !inMessages.includes(name) && name !== "folderCheck",
 ) as (keyof Template)[];
 
-const extras: readonly string[] = [...templateExtras, "sharedPorts", "tags", "exclusive"];
+/** With `scratch`, even an empty one, the node refuses an image whose other folders would be lost. */
+const extras: readonly string[] = [
+  ...templateExtras,
+  "sharedPorts",
+  "tags",
+  "exclusive",
+  "scratch",
+];
 
 type Template = Pick<TaskSpec, keyof typeof templateFields>;
 
@@ -30,13 +37,14 @@ export function withExtras(task: TaskSpec, { name, data, discovery }: TaskInfo):
   const said = extrasIn(data);
   if (said === undefined) return spec;
   const service = checked(said, spec);
-  const { sharedPorts, tags, exclusive, container, provision } = service;
+  const { sharedPorts, tags, exclusive, container, provision, scratch = [] } = service;
   const given = templateExtras.filter((extra) => service[extra] !== undefined);
   return {
     ...spec,
     ...Object.fromEntries(given.map((extra) => [extra, service[extra]])),
     ...(container && { container: { ...spec.container, ...container } }),
     ...(provision && { provision: { ...spec.provision, ...provision } }),
+    ...("scratch" in said && { folderCheck: { scratch } }),
     labels: {
       ...spec.labels,
       ...(sharedPorts && { [taskLabels.sharedPorts]: sharedPorts.join(",") }),
