@@ -117,11 +117,12 @@ describe("a drill", () => {
     await cluster.declare("log");
     const volumes = ["data", "log"].map((volume) => ({ volume, target: `/${volume}` }));
     const container = { user: "7", volumes: [{ source: "/srv", target: "/srv", readOnly: false }] };
-    await deploy({ backup: drilled }, { volumes, container, network: "host", memMiB: 300 });
+    const memory = { memMiB: 300, memLimitMiB: 400 };
+    await deploy({ backup: drilled }, { volumes, container, network: "host", ...memory });
     await backUp();
     await drill();
     const [system, own] = started.slice(-2);
-    expect(system).toMatchObject({ command: ["--all"], memMiB: 256, memLimitMiB: 300 });
+    expect(system).toMatchObject({ command: ["--all"], memMiB: 256, memLimitMiB: 400 });
     expect(own).toMatchObject({
       image: world.store.state.services["db"]?.image,
       command: ["a b"],

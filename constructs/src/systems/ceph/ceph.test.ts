@@ -144,9 +144,9 @@ describe("Ceph", () => {
       "store-client 466c9a5c53a6",
       "store-coordinator d3e03e4eb644",
       "store-mon fb67d33fb10e",
-      "store-mgr f21692561854",
-      "store-osd f1069d81a8e3",
-      "store-mds 7e7171ed2c7d",
+      "store-mgr 8878d542fc26",
+      "store-osd 9958d37161e5",
+      "store-mds ca48c5b37089",
       "store-s3 efbfff74a412",
     ]);
   });

@@ -76,6 +76,7 @@ it("writes a group as a program, and sums up what the user must know", () => {
        // TODO container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' with
        // 'covey volumes import'
        volumes: [shopDbData.at("/var/lib/postgresql/data")],
+       readiness: false,
        container: { marathonVariables: true },
      });
 
@@ -91,10 +92,8 @@ it("writes a group as a program, and sums up what the user must know", () => {
        links: { "db-shop.marathon.mesos": shopDb },
        env: { DB: "db-shop.marathon.mesos", MARATHON_APP_ID: "/shop/web" },
        labels: { team: "a" },
-       container: {
-         workdir: "/mnt/mesos/sandbox",
-         entrypoint: ["/bin/sh", "-c"],
-       },
+       readiness: false,
+       container: { workdir: "/mnt/mesos/sandbox", entrypoint: ["/bin/sh", "-c"] },
        dependsOn: [shopDb],
      });
 

@@ -122,9 +122,9 @@ describe("YARN", () => {
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
       "35cb3d50b154",
-      "92b6f706b7c5",
+      "6e099188018d",
       "ac3ac376bc40",
-      "12ee1227bedf",
+      "8f50597ed503",
     ]);
   });
 
