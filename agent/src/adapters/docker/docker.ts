@@ -47,6 +47,7 @@ import { defaultOpenFiles } from "./open-files";
 import { Sandboxes } from "./volumes/sandboxes";
 import { label } from "./spec-label";
 import { TaskFiles } from "./files/task-files";
+import { stopBelowShells } from "./tasks/stop-below-shells";
 import { VolumeParts } from "./volumes/parts/volume-parts";
 import { VolumeDirectories } from "./volumes/volume-directories";
 
@@ -236,13 +237,16 @@ class DockerContainers implements Containers, ImageFolders {
   }
 
   async stop(id: string, graceMs: number): Promise<void> {
+    const container = this.docker.getContainer(id);
+    const untilMs = performance.now() + graceMs;
     await this.engine.call(
       `stopping container ${short(id)}`,
-      (abortSignal) =>
-        this.docker
-          .getContainer(id)
-          .stop({ t: Math.ceil(graceMs / 1000), abortSignal })
-          .catch(fine(304, 404)),
+      async (abortSignal) => {
+        const info = graceMs > 0 && (await container.inspect({ abortSignal }).catch(fine(404)));
+        if (info) await stopBelowShells(info, graceMs);
+        const t = Math.max(0, Math.ceil((untilMs - performance.now()) / 1000));
+        await container.stop({ t, abortSignal }).catch(fine(304, 404));
+      },
       { deadlineMs: graceMs + stopMarginMs },
     );
   }
