@@ -279,6 +279,13 @@ const rows = {
       page: "guides/services",
       alert: { sameAs: "failing" },
     },
+    "out-of-memory": {
+      meaning:
+        "The kernel has killed a process of an instance for lack of memory, and the instance runs on without it.",
+      remedy:
+        "Raise the `memoryLimit` or `memory` that the message names. The problem ends after 10 minutes without such a kill.",
+      page: "guides/tasks",
+    },
     "requests-fail": {
       meaning: "Its requests keep failing with status 500 or above at a load balancer.",
       remedy:

@@ -246,6 +246,8 @@ export interface ServiceView {
   readonly brief?: string | undefined;
   /** One sentence if instances have crashed repeatedly of late, even if all are healthy now. */
   readonly crashing?: string | undefined;
+  /** One sentence if an instance runs on after the kernel has killed one of its processes for memory. */
+  readonly starved?: string | undefined;
   /** The last good version, which comes back if the present one does not become healthy. */
   readonly fallback?: string | undefined;
   /**

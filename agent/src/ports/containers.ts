@@ -14,8 +14,15 @@ export interface FoundContainer {
   readonly startedAtMs: number | undefined;
   /** Its first process, on the engine's machine. undefined: it has none in that machine's kernel. */
   readonly pid?: number;
+  readonly imageCheck?: ImageCheck;
   /** Docker's message if the container could not be started. Otherwise ''. */
   readonly error: string;
+}
+
+/** The `HEALTHCHECK` of a container's image. */
+export interface ImageCheck {
+  readonly command: readonly string[];
+  readonly timeoutMs: number;
 }
 
 export interface Mount {
@@ -108,6 +115,8 @@ export type ContainerEvent =
    * host ports and other resources. `changed` follows when they are free.
    */
   | { readonly kind: "exited"; readonly ended: ContainerEnd }
+  /** The kernel has killed a process of the task for lack of memory. Its container may live on. */
+  | { readonly kind: "starved"; readonly taskId: string }
   /** The event stream broke, so anything may have changed. */
   | { readonly kind: "resync" };
 

@@ -20,6 +20,8 @@ export interface Listener {
   /** `0.0.0.0` for every address, also of IPv6. Another address of IPv6 is `::1` or `ipv6`. */
   readonly address: string;
   readonly port: number;
+  /** A connection waits for the program to accept it. */
+  readonly hasWaiting?: true;
 }
 
 /**

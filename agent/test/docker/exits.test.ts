@@ -28,8 +28,7 @@ describeWith("docker", engineProbe, "the containerd of a real engine", () => {
   it("tells the end of a container as Docker does, which is later", async () => {
     const ends: Told[] = [];
     containers.watch((event) => {
-      if (event.kind !== "resync" && event.ended)
-        ends.push({ kind: event.kind, ended: event.ended });
+      if ("ended" in event) ends.push({ kind: event.kind, ended: event.ended });
     }, over.signal);
     // Events from before both streams were open are not repeated.
     const [exited, changed] = await waitFor(

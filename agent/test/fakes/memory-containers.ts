@@ -259,6 +259,11 @@ export class MemoryContainers implements Containers {
     this.tell(taskId);
   }
 
+  /** The kernel kills a process of the task, but not its first one. */
+  starve(taskId: string): void {
+    for (const listener of [...this.listeners]) listener({ kind: "starved", taskId });
+  }
+
   /** The event stream breaks and is restored. */
   breakEvents(): void {
     for (const listener of [...this.listeners]) listener({ kind: "resync" });

@@ -82,7 +82,7 @@ const stopMarginMs = 10_000;
 /** A burst of starts looks through the machine's processes only once. */
 const openFilesKeptMs = 30_000;
 const inspectsAtOnce = 8;
-/** The events that change a task's container; `oom` is only recorded. */
+/** The events that change a task's container, and `oom`, which need not end it. */
 const actions = ["start", "die", "destroy", "oom"];
 const nameRule = /^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,199}$/;
 
@@ -319,7 +319,7 @@ class DockerContainers implements Containers, ImageFolders {
       { filters, taskLabel: label.task, retryFirstMs: 250, retryMaxMs: 5000 },
       {
         event: (event) => {
-          if (event.action === "oom") this.ooms.note(event);
+          if (event.action === "oom") listener(this.ooms.note(event));
           else changed(this.ooms.changeOf(event));
         },
         reconnected: () => changed({ kind: "resync" }),

@@ -1,6 +1,6 @@
 import { uptime } from "node:os";
 import type { ContainerInspectInfo } from "dockerode";
-import type { FoundContainer } from "../../ports/containers";
+import type { FoundContainer, ImageCheck } from "../../ports/containers";
 import type { Ooms } from "./ooms";
 import { decodeSpec, label } from "./spec-label";
 
@@ -9,6 +9,7 @@ export function foundContainer(info: ContainerInspectInfo, ooms: Ooms): FoundCon
   const { State: state, Config: config } = info;
   const ended = stateOf(state.Status) === "exited";
   const rebooted = ended && endedWithMachine(state);
+  const imageCheck = imageCheckOf(info);
   return {
     id: info.Id,
     spec: decodeSpec(config.Labels[label.spec] ?? "", config.Env),
@@ -25,7 +26,21 @@ export function foundContainer(info: ContainerInspectInfo, ooms: Ooms): FoundCon
     ...(rebooted && { rebooted }),
     startedAtMs: startedAt(state.StartedAt),
     ...(state.Pid > 0 && sharesKernel(info) && { pid: state.Pid }),
+    ...(imageCheck && { imageCheck }),
     error: state.Error,
+  };
+}
+
+/** Docker's default for `HEALTHCHECK --timeout`. */
+const checkTimeoutMs = 30_000;
+
+function imageCheckOf({ Config: config }: ContainerInspectInfo): ImageCheck | undefined {
+  const { Test: [kind, ...words] = [], Timeout: timeoutNs = 0 } = config.Healthcheck ?? {};
+  if (kind !== "CMD" && kind !== "CMD-SHELL") return undefined;
+  const { Shell: shell = ["/bin/sh", "-c"] } = config as { readonly Shell?: readonly string[] };
+  return {
+    command: kind === "CMD" ? words : [...shell, ...words],
+    timeoutMs: timeoutNs > 0 ? Math.ceil(timeoutNs / 1e6) : checkTimeoutMs,
   };
 }
 

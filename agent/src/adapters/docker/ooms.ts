@@ -21,12 +21,13 @@ export class Ooms {
 
   constructor(private readonly kernelKills: CountKills) {}
 
-  note({ containerId, atMs }: EngineEvent): void {
+  note({ containerId, taskId, atMs }: EngineEvent): ContainerEvent {
     const count = (this.reported.get(containerId)?.count ?? 0) + 1;
     this.reported.delete(containerId);
     this.reported.set(containerId, { atMs, count });
     const [oldest] = this.reported.keys();
     if (this.reported.size > containersKept && oldest !== undefined) this.reported.delete(oldest);
+    return { kind: "starved", taskId };
   }
 
   /**

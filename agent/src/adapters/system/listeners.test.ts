@@ -50,6 +50,13 @@ it("reads a table of many sockets whole, also on a kernel without IPv6", async (
   expect((await listenersIn(container, never, proc))?.map(({ port }) => port)).toEqual(ports);
 });
 
+it("says whether a connection waits to be accepted", async () => {
+  write("net/tcp", row("00000000:1F40").replace("0A 00000000:00000000", "0A 00000000:00000010"));
+  expect(await listenersIn(container, never, proc)).toEqual([
+    { address: "0.0.0.0", port: 8000, hasWaiting: true },
+  ]);
+});
+
 it("counts the sockets of both families", () => {
   expect(socketCount(7, proc)).toBeUndefined();
   write("net/sockstat", "sockets: used 9", "TCP: inuse 2 orphan 0 tw 7", "UDP: inuse 5");

@@ -53,12 +53,14 @@ async function listenersOf(table: string): Promise<Listener[]> {
     for (let text = ""; ;) {
       const { bytesRead } = await file.read(buffer, 0, chunkBytes, null);
       text += buffer.toString("latin1", 0, bytesRead);
-      const rows = [...text.matchAll(/\d: (\w+):(\w{4}) \w+:\w{4} (\w\w) /g)];
+      const rows = [...text.matchAll(/\d: (\w+):(\w{4}) \w+:\w{4} (\w\w) \w+:(\w+) /g)];
       const found = rows.filter((row) => row[3] === listening);
       if (bytesRead === chunkBytes && found.length === rows.length) continue;
-      return found.map(([, address = "", port = ""]) => ({
+      return found.map(([, address = "", port = "", , queue = ""]) => ({
         address: addressOf(address),
         port: Number.parseInt(port, 16),
+        // For a socket that listens, rx_queue counts the connections that are not accepted yet.
+        ...(/[^0]/.test(queue) && { hasWaiting: true as const }),
       }));
     }
   } finally {

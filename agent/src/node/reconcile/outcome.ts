@@ -21,12 +21,7 @@ export function outcomeOf(spec: TaskSpec, container: ContainerView): TaskReport 
     return failed("container-start-failed", `could not be started: ${container.error}`, exitCode);
   if (container.rebooted)
     return failed("container-exited", "ended because the machine restarted", exitCode);
-  if (container.oomKilled)
-    return failed(
-      "container-oom",
-      `the kernel killed one of its processes, because ${memoryLack(spec)}`,
-      exitCode,
-    );
+  if (container.oomKilled) return failed("container-oom", killedForMemory(spec), exitCode);
   if (exitCode === 0)
     return {
       state: "TASK_FINISHED",
@@ -35,6 +30,10 @@ export function outcomeOf(spec: TaskSpec, container: ContainerView): TaskReport 
       exitCode,
     };
   return failed("container-exited", describeExit(exitCode), exitCode);
+}
+
+export function killedForMemory(spec: TaskSpec): string {
+  return `the kernel killed one of its processes, because ${memoryLack(spec)}`;
 }
 
 function failed(

@@ -1,6 +1,8 @@
 import { benchTask, WorkerBench } from "../../../test/benches/worker-bench";
+import type { MemoryContainers } from "../../../test/fakes/memory-containers";
 import { portReadinessOf } from "../../model/awaited-port";
 import type { TaskSpec } from "../../model/task/task";
+import type { FoundContainer } from "../../ports/containers";
 import type { ContainerSockets, Listener } from "../../ports/prober";
 
 const readiness = portReadinessOf(benchTask("t1"));
@@ -14,8 +16,13 @@ beforeEach(() => {
 });
 
 /** Every connection to the task's port succeeds, as behind Docker's proxy. */
-async function launched(listening: () => Listener[] | undefined, more: Partial<TaskSpec> = {}) {
+async function launched(
+  listening: () => Listener[] | undefined,
+  more: Partial<TaskSpec> = {},
+  { program, ...seen }: Partial<FoundContainer & Pick<MemoryContainers, "program">> = {},
+) {
   const bench = new WorkerBench();
+  if (program) bench.containers.program = program;
   const sockets: ContainerSockets = {
     count: () => listening() && connections + (listening()?.length ?? 0),
     listeners: () => {
@@ -25,7 +32,7 @@ async function launched(listening: () => Listener[] | undefined, more: Partial<T
   };
   Object.assign(bench.prober, { sockets });
   const look = bench.containers.look.bind(bench.containers);
-  bench.containers.look = (id) => look(id).then((found) => found && { ...found, pid: 7 });
+  bench.containers.look = (id) => look(id).then((found) => found && { ...found, ...seen, pid: 7 });
   await bench.start();
   bench.launch(benchTask("t1", { readiness, ...more }));
   await bench.clock.advanceSettled(15_000);
@@ -51,7 +58,69 @@ it.each<[Listener[], TaskSpec["network"], string | undefined]>([
     fault ? { healthy: false, message: `not ready: TCP port 'http': ${fault}` } : { healthy: true },
   );
   expect(bench.catalog.passing("web")).toHaveLength(fault ? 0 : 1);
-  expect(bench.prober.journal).toEqual([]);
+  expect(bench.prober.journal).toEqual(fault ? [] : ["tcp 10.0.0.1:31000"]);
+});
+
+describe("a new instance", () => {
+  const busy: Listener = { ...at("0.0.0.0"), hasWaiting: true };
+
+  it("is ready when it has accepted its one connection, and a queue is no fault after that", async () => {
+    let sockets = [busy];
+    const bench = await launched(() => sockets);
+    for (sockets of [[busy], [at("0.0.0.0")], [busy]]) await bench.clock.advanceSettled(600_000);
+    expect(bench.statuses("t1").map(({ message }) => message.replace(/.*: /, ""))).toEqual([
+      "running",
+      "the program listens, but accepts no connection",
+      "healthy",
+    ]);
+    expect(bench.prober.journal).toHaveLength(1);
+  });
+
+  describe("whose image has a HEALTHCHECK", () => {
+    const imageCheck = { command: ["check"], timeoutMs: 1000 };
+    const untried = { folderCheck: { scratch: [] } };
+    let [exitCode, runs] = [1, 0];
+
+    function withCheck(more: Partial<TaskSpec>): Promise<WorkerBench> {
+      [exitCode, runs] = [1, 0];
+      const program = () => {
+        runs++;
+        return Promise.resolve({ exitCode, output: "503" });
+      };
+      return launched(() => [at("0.0.0.0")], more, { imageCheck, program });
+    }
+
+    it("is ready when that has passed once", async () => {
+      const bench = await withCheck(untried);
+      await bench.clock.advanceSettled(600_000);
+      expect(bench.last("t1").message).toContain(
+        "the image's HEALTHCHECK ended with exit code 1: 503; if that check is wrong, set readiness: Health.tcp()",
+      );
+      [exitCode, runs] = [0, 0];
+      await bench.clock.advanceSettled(600_000);
+      expect([bench.last("t1").healthy, runs]).toEqual([true, 1]);
+    });
+
+    it("waits only a minute for it if its version has run before", async () => {
+      const bench = await withCheck({});
+      expect(bench.last("t1").healthy).toBe(false);
+      await bench.clock.advanceSettled(50_000);
+      expect(bench.last("t1").healthy).toBe(true);
+    });
+
+    it("is ready by the check that the message names", async () => {
+      const bench = await withCheck({
+        ...untried,
+        readiness: { ...readiness!, passive: undefined },
+      });
+      expect([bench.last("t1").healthy, runs]).toEqual([true, 0]);
+    });
+  });
+
+  it("is not tried again by the next agent, because it may be busy by then", async () => {
+    const bench = await launched(() => [busy], {}, { startedAtMs: 1 });
+    expect([bench.last("t1").healthy, bench.prober.journal]).toEqual([true, []]);
+  });
 });
 
 it("a task is in DNS while it listens, says each new reason once, and is never ended", async () => {
@@ -79,7 +148,8 @@ it("the costly table is read rarely, and still a port that closes is noticed", a
     connections = minute % 3;
     expect(await isReadyAfter(60_000)).toBe(true);
   }
-  expect(readings).toBeLessThanOrEqual(12);
+  // The start has one more, for the queue.
+  expect(readings).toBeLessThanOrEqual(13);
   [sockets, connections] = [[], 0];
   expect(await isReadyAfter(4000)).toBe(false);
 

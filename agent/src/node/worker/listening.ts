@@ -1,8 +1,9 @@
-/** Finds out whether a task listens on its port, without a connection to it. */
+/** Finds out whether a task listens on its port. After its start, that needs no connection to it. */
 import type { TaskPort, TaskSpec } from "../../model/task/task";
 import type { Clock } from "../../ports/clock";
-import type { Containers, FoundContainer } from "../../ports/containers";
+import type { Containers, FoundContainer, ImageCheck } from "../../ports/containers";
 import type { Listener, ProbeFault, Prober } from "../../ports/prober";
+import { startTrial } from "./start-trial";
 
 type Probe = () => Promise<ProbeFault | undefined>;
 
@@ -29,20 +30,31 @@ const standsMs = { listening: 60_000, silent: 1000 };
 const dockerDns = "127.0.0.11";
 const portsNamed = 5;
 
-/** `connects` is asked where the agent cannot see the container's sockets. */
+interface Ways {
+  /** It is asked where the agent cannot see the container's sockets. */
+  readonly connects: Probe;
+  readonly knock: Probe;
+  readonly run: (check: ImageCheck) => Promise<ProbeFault | undefined>;
+}
+
 export function listeningProbe(
   spec: TaskSpec,
   { containerPort: port }: TaskPort,
   { prober: { sockets }, containers, clock, address }: World,
-  connects: Probe,
+  { connects, knock, run }: Ways,
 ): Probe {
   if (!sockets) return connects;
   const nodeAddress = spec.network === "host" ? address : undefined;
   const serves = (one: Listener): boolean => one.port === port && isReached(one, nodeAddress);
   let container: FoundContainer | undefined;
   let last: Reading | undefined;
-  return async () => {
-    container ??= await containers.look(spec.id);
+  let trial: Probe | undefined;
+  const hasWaiting = async (): Promise<boolean> => {
+    const { id = "", pid } = container ?? {};
+    const found = pid === undefined ? undefined : await sockets.listeners({ id, pid }, serves);
+    return found?.some((one) => serves(one) && one.hasWaiting) ?? false;
+  };
+  const listens: Probe = async () => {
     const { id = "", pid } = container ?? {};
     if (pid === undefined) return connects();
     const [count, atMs] = [sockets.count(pid), clock.nowMs()];
@@ -52,6 +64,13 @@ export function listeningProbe(
     const fault = found.some(serves) ? undefined : explain(found, port, nodeAddress !== undefined);
     last = { fault, listeners: found.length, count, atMs };
     return fault;
+  };
+  return async () => {
+    if (!container) {
+      container = await containers.look(spec.id);
+      trial = container && startTrial(container, { clock, knock, hasWaiting, run });
+    }
+    return (await listens()) ?? trial?.();
   };
 }
 

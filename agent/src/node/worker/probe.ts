@@ -2,7 +2,7 @@ import type { HealthCheck } from "../../model/task/health";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
 import type { Clock } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
-import type { Containers, ExecEnv } from "../../ports/containers";
+import type { Containers, ExecEnv, ImageCheck } from "../../ports/containers";
 import type { ProbeFault, Prober } from "../../ports/prober";
 import { tooLate } from "../../ports/prober";
 import type { Semaphore } from "../../model/semaphore";
@@ -62,10 +62,10 @@ function asking(
   world: ProbeWorld,
 ): Probe | undefined {
   const { kind, timeoutMs, command = [] } = check;
+  const run = (what: ImageCheck): ReturnType<Probe> =>
+    world.commands.run(() => runs(world.containers, containerId ?? "", what));
   if (kind === "command")
-    return containerId === undefined
-      ? undefined
-      : () => world.commands.run(() => runs(world.containers, containerId, { command, timeoutMs }));
+    return containerId === undefined ? undefined : () => run({ command, timeoutMs });
   const { prober, address } = world;
   const { path, headers } = check;
   const question = headers ? { path, headers } : path;
@@ -73,9 +73,9 @@ function asking(
     http: (port) => () => prober.http(address, port.hostPort, question, timeoutMs),
     grpc: (port) => () => prober.grpc(address, port.hostPort, check.service ?? "", timeoutMs),
     tcp: (port) => {
-      const ask = () => prober.tcp(address, port.hostPort, timeoutMs);
-      const connects = untilFirst(ask, () => stillRuns(world.containers, spec.id));
-      return check.passive ? listeningProbe(spec, port, world, connects) : connects;
+      const knock = () => prober.tcp(address, port.hostPort, timeoutMs);
+      const connects = untilFirst(knock, () => stillRuns(world.containers, spec.id));
+      return check.passive ? listeningProbe(spec, port, world, { connects, knock, run }) : connects;
     },
   };
   if (!Object.hasOwn(ways, kind)) return taken;

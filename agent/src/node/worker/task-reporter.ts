@@ -1,11 +1,13 @@
 import type { HealthCheck } from "../../model/task/health";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import { type Clock, sleep } from "../../ports/clock";
 import type { Containers } from "../../ports/containers";
 import type { Log } from "../../ports/log";
 import type { Prober } from "../../ports/prober";
 import type { Random } from "../../ports/random";
 import type { TaskVolumes } from "../../ports/volumes";
+import { killedForMemory } from "../reconcile/outcome";
 import type { TaskReport } from "../reconcile/step";
 import { catalogEntriesOf, catalogIdsOf, furtherNamesOf } from "./catalog-entry";
 import type { CatalogSync } from "./catalog-sync";
@@ -26,6 +28,9 @@ interface ReporterDependencies {
   readonly random: Random;
   readonly log: Log;
 }
+
+/** A container often ends right after such a kill, and then its end says so. */
+const starved = { afterMs: 2000, forMs: 600_000 };
 
 /**
  * Publishes what happens to a task: in its status for the framework, and in the catalog with its
@@ -69,6 +74,25 @@ export class TaskReporter {
     const report = { reason: undefined, message: said, exitCode: undefined };
     task.status = this.statusOf(task.spec, { state: "TASK_STAGING", ...report }, task);
     this.deps.outbox.put(task.spec, task.status);
+  }
+
+  /** The kernel has killed a process of an instance that may go on, as a server does without one worker. */
+  starved(task: Task | undefined): void {
+    if (!task || !(taskLabels.service in task.spec.labels)) return;
+    const { clock, outbox } = this.deps;
+    const say = (reason: "container-oom" | undefined, message: string): void => {
+      // The reason of a failing check must stay, because the scheduler acts on it.
+      if (task.reported !== "TASK_RUNNING" || task.ending || task.healthy === false) return;
+      const report = { state: "TASK_RUNNING", reason, message, exitCode: undefined } as const;
+      task.status = this.statusOf(task.spec, report, task);
+      outbox.put(task.spec, task.status);
+    };
+    task.starving?.cancel();
+    task.starving = clock.after(starved.afterMs, () => {
+      say("container-oom", killedForMemory(task.spec));
+      const usual = isChecked(task.spec) ? "healthy" : "running";
+      task.starving = clock.after(starved.forMs, () => say(undefined, usual));
+    });
   }
 
   /** Resolves when the task has left the catalog, or if the catalog does not answer. */

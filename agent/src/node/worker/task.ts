@@ -56,6 +56,8 @@ export class Task implements TaskAim {
   /** Failed attempts in a row, while the engine does not answer. */
   attempt = 0;
   retry: Timer | undefined;
+  /** Begins or ends the report of a process that the kernel has killed. */
+  starving: Timer | undefined;
   /** Resolves as soon as the task must end, to interrupt long steps. */
   readonly endAsked: Promise<void>;
   private askEnd: () => void = () => undefined;
@@ -122,6 +124,7 @@ export class Task implements TaskAim {
   stopChecks(): void {
     for (const watch of [...this.watches.splice(0), ...this.nameWatches.splice(0)]) watch.stop();
     this.retry?.cancel();
+    this.starving?.cancel();
   }
 }
 

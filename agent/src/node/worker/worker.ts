@@ -331,6 +331,10 @@ export class Worker {
   }
 
   private seen(event: ContainerEvent): void {
+    if (event.kind === "starved") {
+      this.reporter.starved(this.tasks.get(event.taskId));
+      return;
+    }
     const task = event.kind === "changed" && this.tasks.get(event.taskId);
     if (event.kind === "exited") this.loop.exited(event.ended);
     else if (task) this.loop.saw(task, event.ended);

@@ -54,7 +54,7 @@ export function crashSentence(
   nowMs: number | undefined,
 ): string | undefined {
   if (!crashes || nowMs === undefined || !isCrashLoop(crashes, nowMs)) return undefined;
-  return `instances of '${name}' crash again and again, ${crashes.count} so far; the last: ${crashes.last}; 'covey why ${name}' shows its output`;
+  return `instances of '${name}' crash again and again, ${crashes.count} so far; the last: ${crashes.last}; 'covey ended ${name}' lists them for 'covey logs TASK'`;
 }
 
 function isRecent({ lastMs }: Crashes, nowMs: number): boolean {

@@ -24,6 +24,8 @@ export interface Instance extends KnownTask {
   isAdopted?: boolean;
   /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */
   awaits?: string | undefined;
+  /** Its agent's words for a process that the kernel has killed of late, while the instance went on. */
+  starved?: string | undefined;
   /** The image of its container, as its agent has reported it. */
   imageId?: string | undefined;
   digest?: string | undefined;
@@ -50,6 +52,8 @@ export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSp
   one.wasReady ||= one.readySinceMs !== undefined;
   const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
   one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
+  const isStarved = status.state === "TASK_RUNNING" && status.reason === "container-oom";
+  if (isStarved || one.starved) one.starved = isStarved ? status.message : undefined;
 }
 
 /** Written out, because fields that are added to an object later cost it a second allocation. */

@@ -65,6 +65,7 @@ export function viewService(input: ViewInput): ServiceView {
     ...(step && { step: { ...step, job: service.spec.beforeUpdate ?? "" } }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
     ...withShortage(input, phase),
+    ...withStarved(instances),
     ...(cannotMove(input) && { cannotMove: true }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
@@ -75,6 +76,13 @@ export function viewService(input: ViewInput): ServiceView {
       standing.perNode?.ready ?? ready.filter((one) => one.version === service.version).length,
     failures: service.failures.ended,
   };
+}
+
+function withStarved(instances: readonly Instance[]): Pick<ServiceView, "starved"> {
+  const one = instances.find(({ starved }) => starved !== undefined);
+  return one
+    ? { starved: `task ${one.taskId} on ${one.node} runs on, but ${one.starved ?? ""}` }
+    : {};
 }
 
 function withShortage(input: ViewInput, phase: ServicePhase): Pick<ServiceView, "shortage"> {

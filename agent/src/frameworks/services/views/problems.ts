@@ -43,6 +43,7 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
     });
   found.push(
     ...crashProblems(service),
+    ...memoryProblems(service),
     ...scaleProblems(service),
     ...retiredProblems(service),
     ...(service.reports ?? []).map((one) => ({ ...one, cause: reportedCause(one.cause) })),
@@ -61,6 +62,11 @@ function isBlocked({ step }: ServiceView): boolean {
 function crashProblems({ phase, crashing }: ServiceView): Problem[] {
   if (crashing === undefined || phase === "failing") return [];
   return [{ cause: "crashing", severity: "error", message: crashing }];
+}
+
+function memoryProblems({ starved }: ServiceView): Problem[] {
+  if (starved === undefined) return [];
+  return [{ cause: "out-of-memory", severity: "warning", message: starved }];
 }
 
 function retiredProblems({ retired, spec }: ServiceView): Problem[] {

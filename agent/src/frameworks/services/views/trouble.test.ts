@@ -1,7 +1,20 @@
 import { declined, servicesBench as bench } from "../../../../test/benches/services-bench";
-import { resources, serviceSpec } from "../../../../test/samples/specs";
+import { resources, serviceSpec, taskStatus } from "../../../../test/samples/specs";
 import type { TaskReason, TaskState } from "../../../model/task/task";
 import { serviceProblems } from "./problems";
+
+it("a process that the kernel has killed is a problem while its instance says so", () => {
+  const { world, want, ids, view } = bench("n1");
+  want(serviceSpec("web"));
+  const [id = ""] = ids();
+  const status = taskStatus(id, "n1", "TASK_RUNNING", { reason: "container-oom", message: "why" });
+  world.settle().tell({ kind: "update", status, spec: world.tasks.get(id)!.spec });
+  expect(serviceProblems(view()!)).toMatchObject([
+    { cause: "out-of-memory", severity: "warning", message: `task ${id} on n1 runs on, but why` },
+  ]);
+  world.become(id, "TASK_RUNNING");
+  expect(serviceProblems(view()!)).toEqual([]);
+});
 
 describe("failures", () => {
   it("are replaced at once the first time, then after 1 s, 2 s, 4 s ... 60 s", () => {
