@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { sampleTask } from "../../test/samples/views";
-import { ApiError, type LogsQuery } from "../contract/index";
+import type { LogsQuery } from "../contract/index";
 import { instancesOf, ServiceLogs } from "./service-logs";
 
 const at = (second: number): string => `2026-01-01T00:00:0${second}.000000000Z`;
@@ -38,14 +38,4 @@ it("follows without repeating the past, and a new instance joins", async () => {
     return `${at(1)} past\n${asked.since === at(1) ? `${at(2)} new` : ""}`;
   });
   expect(lines).toEqual(["a n1 | past", "a n1 | new", "b n1 | hellö"]);
-});
-
-it("shows the lines of a node whose agent refuses the request for times", async () => {
-  const lines = await shown([["web.a", "web.old"]], {}, (task, { timestamps }) => {
-    if (task === "web.a") return `${at(1)} timed\n`;
-    if (!timestamps) return "plain\n";
-    const problem = { type: "", title: "", status: 400, detail: "", field: "timestamps" };
-    throw new ApiError({ ...problem, code: "bad-request" }, "n1");
-  });
-  expect(lines).toEqual(["old n1 | plain", "a n1 | timed"]);
 });

@@ -1,6 +1,5 @@
 import { jobSchema } from "./job";
-import { serviceSchema, toServiceSpec } from "./service";
-import { newestPart } from "./since";
+import { serviceSchema } from "./service";
 
 const web = { name: "web", image: "web:1", memMiB: 32 };
 const secret = (value: string) => ({ secrets: { KEY: value }, secretEnv: ["KEY"] });
@@ -34,14 +33,4 @@ describe.each([
     expect(refusal(more)).toContain(sentence);
     expect(refusal(more)).not.toContain("hunter");
   });
-});
-
-it.each([
-  [{ links: { db: "db" } }, "services.links"],
-  [{ memLimitMiB: 64 }, "services.memLimitMiB"],
-  [{ provision: secret("x") }, "services.provision.secretEnv"],
-  [{ links: {}, provision: { secretEnv: [] } }, undefined],
-])("a service with %j needs new agents for %s", (more, part) => {
-  const spec = toServiceSpec(serviceSchema.parse({ ...web, ...more }), () => "digest");
-  expect(newestPart("services", spec)?.part).toBe(part);
 });

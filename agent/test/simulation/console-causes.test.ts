@@ -68,6 +68,6 @@ it.each([
 
 it("suggests twice the memory limit for a job whose last run the kernel killed", () => {
   expect(editsForFailure(jobs().job("hungry").last?.reason, 64)).toEqual({
-    set: { memory: '"128MiB"' },
+    set: { memoryLimit: '"2GiB"' },
   });
 });

@@ -62,7 +62,8 @@ async function failuresDuring(
   const ended = work.finally(() => (isDone = true));
   const failures: string[] = [];
   const repeat = async (request: () => Promise<unknown>): Promise<void> => {
-    while (!isDone) await request().catch((error: unknown) => failures.push(inspect(error)));
+    while (!isDone && failures.length === 0)
+      await request().catch((error: unknown) => failures.push(inspect(error)));
   };
   await Promise.all([ended, ...requests.map(repeat)]);
   return failures;

@@ -24,8 +24,8 @@ beforeEach(() => {
   fs.mkdirSync(at("src"), { recursive: true });
   const files = {
     Dockerfile: "FROM scratch",
-    ".dockerignore": ".env",
-    ".env": "",
+    ".dockerignore": "notes",
+    notes: "",
     "src/v": "1.0.1",
   };
   for (const [path, text] of Object.entries(files)) fs.writeFileSync(at(path), text);
@@ -50,7 +50,7 @@ it("has the hashed bytes and their times, whatever happens to the folder afterwa
   const { folder } = await (await plan())();
   fs.writeFileSync(at("large"), "other");
   expect(fs.readdirSync(folder).sort()).toEqual([".dockerignore", "Dockerfile", "large", "src"]);
-  expect(fs.readFileSync(join(folder, ".dockerignore"), "utf8")).toBe(".env");
+  expect(fs.readFileSync(join(folder, ".dockerignore"), "utf8")).toBe("notes");
   expect(fs.readFileSync(join(folder, "large")).equals(large)).toBe(true);
   expect(fs.statSync(join(folder, "large")).mtimeMs).toBe(7000);
 });
