@@ -5,6 +5,7 @@ import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineOptions } from "../engine/engine-calls";
 import { engineDisks, type EngineInfo, measureDisk } from "../engine/engine-disks";
 import { label } from "../spec-label";
+import { deletedFilesOf, pidsOf } from "./container-processes";
 import { findMemoryGroups, type MemoryGroups } from "./memory-groups";
 
 interface Usage {
@@ -83,7 +84,7 @@ class DockerGauges implements Gauges {
     return all;
   }
 
-  /** The container's layer and its nameless volumes. None: it is gone. */
+  /** The container's layer, its deleted files and its nameless volumes. None: it is gone. */
   private async partsOf(id: string, device: number | undefined): Promise<Usage[]> {
     const info = await this.inspect(id);
     if (!info) return [];
@@ -91,6 +92,7 @@ class DockerGauges implements Gauges {
       readonly GraphDriver?: { readonly Data?: { readonly UpperDir?: string } | null };
     };
     const parts = [(await this.measured(driver?.Data?.UpperDir, device)) ?? (await this.sized(id))];
+    parts.push(await deletedFilesOf(pidsOf(id, info.State.Pid)));
     for (const { Name: name = "", Source: folder } of mounts) {
       const usage = nameless.test(name) ? await this.measured(folder, device) : undefined;
       if (usage) parts.push(usage);

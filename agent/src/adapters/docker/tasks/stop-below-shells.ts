@@ -6,7 +6,8 @@
 import { constants } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ContainerInspectInfo } from "dockerode";
-import { cgroupNames, textOf, unlessFailing } from "./kernel-counters";
+import { pidsOf } from "./container-processes";
+import { textOf, unlessFailing } from "./kernel-counters";
 
 interface Process {
   readonly pid: number;
@@ -40,7 +41,7 @@ function familyOf(
   { Id: id, State: { Pid: pid }, HostConfig }: ContainerInspectInfo,
   signal: number,
 ) {
-  const all = processesOf(id, pid);
+  const all = pidsOf(id, pid).flatMap((one) => read(one) ?? []);
   const childrenOf = (parent: number): Process[] =>
     all.filter((one) => one.parent === parent).sort((a, b) => a.startTicks - b.startTicks);
   const family = { parents: [] as Process[], below: [] as Process[] };
@@ -61,15 +62,6 @@ function stopSignalOf({ Config }: ContainerInspectInfo): number | undefined {
   const signals: Readonly<Record<string, number>> = constants.signals;
   const wanted = `SIG${name.toUpperCase().replace(/^SIG/, "")}`;
   return signals[wanted] ?? Object.values(signals).find((number) => `${number}` === name);
-}
-
-/** The cgroup lists them in version 2, or else in version 1. */
-function processesOf(id: string, pid: number): Process[] {
-  const files = cgroupNames(id, pid, "").flatMap((nameOf) =>
-    ["", "memory/"].map((part) => `/sys/fs/cgroup/${part}${nameOf(id)}/cgroup.procs`),
-  );
-  const listed = files.map((file) => unlessFailing(() => textOf(file))).find(Boolean) ?? "";
-  return (listed.match(/\d+/g) ?? []).flatMap((one) => read(Number(one)) ?? []);
 }
 
 /** The fields follow the program's name, which may have spaces (proc_pid_stat(5)). */
