@@ -5,6 +5,7 @@ import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
+import { warnOfClosedPorts } from "./closed-ports";
 import { generatedSecret } from "./passwords";
 import type { Host } from "./host";
 import { checked, isLate } from "./late";
@@ -23,6 +24,7 @@ import { Ceph } from "./systems/ceph/ceph";
 import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
 import { cephUnits } from "./systems/units";
+import type { Service, ServiceProps } from "./service";
 import { checkNodesFor } from "./too-few-nodes";
 import { backupUnits } from "./units";
 import type { DataVolume, DataVolumeProps } from "./volume";
@@ -263,6 +265,15 @@ export class Cluster extends DeployTarget {
     options: Written<NodeOptions, Text> = {},
   ): readonly Node[] {
     return numbered(prefix, hosts).map(([name, host]) => this.addNode(name, host, options));
+  }
+
+  override addService<Text extends string>(
+    name: string,
+    props: Written<ServiceProps, Text>,
+  ): Service {
+    const service = super.addService(name, props);
+    warnOfClosedPorts(service, () => this.has("firewall"));
+    return service;
   }
 
   override addVolume<Text extends string>(
