@@ -21,8 +21,8 @@ export function backOff({ service, at }: Sight): Hold | undefined {
 function explainFailing({ spec: { name }, version, failures }: ServiceState): Trouble {
   const { recent, ended } = failures;
   const last = recent.find((failure) => failure.version === version);
-  // The agent's message has the registry's answer and the way out.
-  if (last?.reason === "image-not-found")
+  // The agent's message has the way out, and without a container there is no log.
+  if (last?.reason === "image-not-found" || last?.reason === "container-create-failed")
     return { problem: `no instance of '${name}' can be started: ${last.message}` };
   // The instance was never launched, so it has no log.
   if (last?.reason === "task-invalid")
