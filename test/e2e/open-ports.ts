@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { defaultPorts } from "../../agent/src/contract/limits";
@@ -8,6 +9,8 @@ import type { LabHost } from "../../scripts/lab/lab-host";
 const openByDesign = [22, defaultPorts.api];
 /** The kernel accepts a connection within milliseconds, however busy the listening program is. */
 const acceptsWithinMs = 2000;
+/** A host has folders of its own, such as /tmp, so it may not see this file. */
+const connects = readFileSync(join(__dirname, "connect.pl"), "utf8");
 
 /** Whether a TCP connection from the machine that runs the test is accepted. */
 export function accepts(address: string, port: number): Promise<boolean> {
@@ -33,7 +36,7 @@ export function acceptsFrom(host: LabHost): typeof accepts {
 
 function acceptsBy(perl: (words: string[]) => readonly [string, ...string[]]): typeof accepts {
   return async (address, port) => {
-    const words = [join(__dirname, "connect.pl"), address, `${port}`, `${acceptsWithinMs / 1000}`];
+    const words = ["-e", connects, address, `${port}`, `${acceptsWithinMs / 1000}`];
     const [program, ...args] = perl(words);
     return (await run(program, args, { deadlineMs: 60_000 })) === "open";
   };

@@ -150,7 +150,7 @@ it("a version that never listens is rolled back, and fails no request", async ()
   const [first = ""] = addresses();
   expect(await failuresDuring(outcome, [() => redmine.download(first)])).toEqual([]);
   expect(await outcome).toMatch(/rolled\s+back[^]*3000|3000[^]*rolled\s+back/);
-  await project.release("redmine", "ENV RELEASE=2");
+  await project.release("redmine", "ENV RELEASE=3");
   await project.deploy();
 });
 
