@@ -47,7 +47,6 @@ withTerraform("the first example", () => {
       name,
       folder,
       program: programWith(exampleOf(name)),
-      ...(name === "https.md" && { values: { domain: "shop.example.org" } }),
     }));
     checked = await checkPrograms(programs, { plan: true });
   }, 300_000);

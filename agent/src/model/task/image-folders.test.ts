@@ -27,6 +27,11 @@ test("a refusal has the line that keeps the folder, and the one that lets it go"
   );
 });
 
+test("a refusal proposes no name that a volume of the service has", () => {
+  const volumes = ["web-data", "web-data-2"].map((volume) => ({ volume, target: `/${volume}` }));
+  expect(folderRefusal(["/var/data"], { name: "web", volumes })).toContain('"web-data-3"');
+});
+
 test("the proposed volumes have valid names that differ", () => {
   const folders = ["/a/data", "/b/data", "/.ssh", "/Über_all.", `/${"x".repeat(80)}`, "/_"];
   for (const service of ["web", "9-lives", "s".repeat(63)]) {

@@ -60,13 +60,18 @@ export function isScratchByName(folder: string): boolean {
 const proposedSize = "10GiB";
 
 /** The entries of `volumes` that keep the folders of a service, in the program's syntax. */
-export function keepingMounts(service: string, folders: readonly string[]): string[] {
-  const names = new Set<string>();
-  return folders.map((folder, index) => {
+export function keepingMounts(
+  service: string,
+  folders: readonly string[],
+  taken: readonly string[] = [],
+): string[] {
+  const names = new Set(taken);
+  return folders.map((folder) => {
     const last = folder.slice(folder.lastIndexOf("/") + 1).toLowerCase();
     const wish = `${service.slice(0, 30)}-${last.slice(0, 15)}`.replaceAll(/[^a-z0-9]+/g, "-");
     const plain = wish.replace(/^(?![a-z])/, "v").replace(/-$/, "");
-    const name = names.has(plain) ? `${plain}-${index + 1}` : plain;
+    let name = plain;
+    for (let number = 2; names.has(name); number++) name = `${plain}-${number}`;
     names.add(name);
     return `cluster.addVolume("${name}", { size: "${proposedSize}" }).at(${JSON.stringify(folder)}, { copyFromImage: true })`;
   });
@@ -81,7 +86,8 @@ export function folderRefusal(
   const lost = lostFolders(declared, service, scratch);
   if (lost.length === 0) return undefined;
   const allScratch = [...scratch, ...lost].map((folder) => JSON.stringify(folder));
-  const mounts = keepingMounts(name, lost).join(", ");
+  const taken = service.volumes?.map(({ volume }) => volume);
+  const mounts = keepingMounts(name, lost, taken).join(", ");
   const keep = service.volumes
     ? `add this to its volumes: ${mounts}`
     : `run one instance, and add: volumes: [${mounts}]`;
