@@ -86,7 +86,8 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
 
   test("is upgraded by a plain apply, which loses no request and keeps the services", async () => {
     await project.use();
-    expect((await project.plan()).text).toContain("Covey 0.1.0 has stored lone, web. ");
+    // The upgrade's page finds the services that lose HOST so.
+    expect(await coveyOn("n1")("exec", "lone", "sh", "-c", "echo $HOST")).toContain(`${net}.`);
     const host = `${net}.1`;
     const load = {
       listeners: { HTTP: { host, port: 8080 }, TCP: { host, port: 8081 } },

@@ -10,8 +10,6 @@ export interface FakeBehaviour {
   readonly endsWith?: number;
   readonly attached?: boolean;
   readonly version?: string;
-  /** The definitions of the cluster's services. */
-  readonly services?: readonly object[];
   readonly consulVersion?: string;
   readonly missingVoters?: readonly string[];
   /** Number of tasks, which end 4 s after a drain began. */
@@ -67,7 +65,6 @@ const answers = {
     node: config.node, version: behaviour.version ?? "0", pid: process.pid, joined: true,
     attached: behaviour.attached ?? true, tasks, configHash: "", consulVersion: behaviour.consulVersion,
   }),
-  "GET /v1/services": behaviour.services && (() => behaviour.services.map((spec) => ({ spec }))),
   "GET /v1/status": () => ({
     node: config.node, term: 1,
     voters: Object.keys(config.voters).map((name) => ({ name, status: missing.includes(name) ? "unknown" : "alive" })),

@@ -32,12 +32,3 @@ test("a node that was off while the others moved up gets the new agent at once",
   const old = await nodes.create(nodes.driver({ version: "0.4.0" }), config);
   expect((await nodes.driver({ version, release: 2 }).plan(config, old)).diagnostics).toEqual([]);
 });
-
-test("the plan names the services that lose the variable HOST", async () => {
-  const config = configOf("n1", joinKey({ n1: "127.77.17.4" }));
-  const services = [{ name: "shop", keepsHost: true }, { name: "blog" }];
-  const old = await nodes.create(nodes.driver({ version: leastVersion, services }), config);
-  expect((await nodes.driver({ version }).plan(config, old)).diagnostics).toMatchObject([
-    { severity: "warning", detail: expect.stringContaining("has stored shop. ") as string },
-  ]);
-});

@@ -17,7 +17,7 @@ export async function checkUpgrade(
   const runs = (await askAgent(access, readMs))?.version;
   if (runs === undefined || runs === version) return;
   const why = explainTooOld(prior.name, runs);
-  if (why === undefined) return warnOfHostVariable(context, access);
+  if (why === undefined) return;
   // The node was off while the others moved up. Their master refuses it, so it disturbs nobody.
   if ((await versionOfOthers(access, readMs)) === version) return;
   throw new PluginError(
@@ -40,18 +40,4 @@ async function versionOfOthers(
   } finally {
     client.close();
   }
-}
-
-/** No attribute shows this change. Only a master of 0.5.0 still tells the mark `keepsHost`. */
-async function warnOfHostVariable(context: Context, access: NodeAccess): Promise<void> {
-  if (access.api !== access.voters[0]) return;
-  const client = clusterClient(access, access.voters);
-  const services = await client.services().catch(() => []);
-  client.close();
-  const names = services.filter(({ spec }) => "keepsHost" in spec).map(({ spec }) => spec.name);
-  if (names.length > 0)
-    context.diagnostics.warn(
-      "Services lose the variable HOST",
-      `Covey 0.1.0 has stored ${names.join(", ")}. Their running containers keep HOST, and later ones do not get it. If a program needs it, let it read COVEY_ADDRESS, or set 'container: { marathonVariables: true }'.`,
-    );
 }
