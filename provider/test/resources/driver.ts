@@ -30,8 +30,6 @@ import type { ProviderData } from "../../src/resources";
 import type { Stack } from "../../src/resources/owners/stack";
 import type { AddressOf } from "../../src/resources/replacements/refusals";
 
-export const quickTiming = { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 };
-
 export type Model = Readonly<Record<string, unknown>>;
 
 /** The result of one operation, as Terraform sees it. */
@@ -90,7 +88,7 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     consulSupply: new ConsulSupply([]),
     machines,
     contacts: new Contacts(() => performance.now()),
-    nodeTiming: quickTiming,
+    nodeTiming: { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 },
     plan: new PlanRecord(),
     voterTurns: new VoterTurns(),
     jobWaits: new JobWaits(),

@@ -72,6 +72,8 @@ const answers = {
   "GET /v1/members": () => Object.entries(config.voters).map(([name, address]) => ({
     name, address, status: (behaviour.dead ?? []).includes(name) ? "dead" : "alive",
   })),
+  "GET /v1/voters": () => ({ voters: Object.keys(config.voters).map((name) => ({ name, state: "voter" })) }),
+  "GET /v1/nodes": () => Object.keys(config.voters).map((name) => ofNode("GET", "/v1/nodes/" + name)()),
   "GET /v1/volumes": () => existsSync("moved") ? [] : (behaviour.holders ?? []).map((node) => ({
     declared: true, spec: { name: "orders", members: 1 }, members: [{ node, state: "claimed" }],
   })),

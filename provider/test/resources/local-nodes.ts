@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Driver, quickTiming } from "./driver";
+import { Driver } from "./driver";
 import type { Model, Outcome } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
 import type { FakeBehaviour } from "./fake-agent";
@@ -13,9 +13,7 @@ export class LocalNodes {
 
   driver(behaviour?: FakeBehaviour, told?: (line: string) => void): Driver {
     const bundle = writeFakeBundle(join(this.directory, "covey.js"), behaviour);
-    // The fake's tasks never end. A removal waits for them beyond the drain's own deadline.
-    const nodeTiming = { ...quickTiming, drainMs: 500, stopMs: 10_000 };
-    return new Driver("covey_node", { bundle, nodeTiming }, told);
+    return new Driver("covey_node", { bundle }, told);
   }
 
   async create(over: Driver, config: Model): Promise<Outcome> {

@@ -62,13 +62,13 @@ test("the only voter takes a new address with its data in place", async () => {
   const { diagnostics } = await over.plan({ ...config, data_dir: `${home}-new` }, node);
   expect(JSON.stringify(diagnostics)).toMatch(/has data.*No other node could take/);
 
-  const wanted = { ...config, cluster: joinKey({ n1: "127.77.7.27" }) };
+  const wanted = { ...config, cluster: joinKey({ n1: "127.77.7.28" }) };
   expect((await over.plan(wanted, node)).diagnostics).toMatchObject([
     { severity: "warning", summary: "The new address of node 'n1' restarts its tasks" },
   ]);
   const moved = await over.apply(wanted, node);
 
-  expect([moved.error, moved.state?.["api"]]).toEqual(["", "https://127.77.7.27:7440"]);
+  expect([moved.error, moved.state?.["api"]]).toEqual(["", "https://127.77.7.28:7440"]);
   expect(await over.isSettled(wanted, await over.read(moved))).toBe(true);
   expect(existsSync(join(home, "store"))).toBe(true);
   expect(readFileSync(join(home, "agent.log"), "utf8")).toContain("drains n1");

@@ -10,8 +10,7 @@ beforeEach(() => (nodes = new LocalNodes()));
 afterEach(() => nodes.remove());
 
 const configOf = (name: string, cluster: string) =>
-  // The fake agent never confirms that a node has left.
-  nodeConfig(name, cluster, join(nodes.directory, name), { timeouts: { delete: "2s" } });
+  nodeConfig(name, cluster, join(nodes.directory, name));
 
 test("the plan refuses an agent that is too old, and names the step through the least version", async () => {
   const config = configOf("n1", joinKey({ n1: "127.77.17.1" }));
