@@ -160,16 +160,16 @@ it("with a host dead, the others serve a renewed certificate", async () => {
     );
   const [before] = await serials("h1");
   await reader.lab.host("h3").kill();
-  await waitFor({ what: "the order", ...settles }, () => reader.type("npx covey renew front"));
+  await waitFor({ what: "the order", ...settles }, () => reader.type("npx covey renew web"));
   await waitToPass("one new certificate on both hosts", settles, async () => {
     const [first, second] = await serials("h1", "h2");
     expect([first === before, second]).toEqual([false, first]);
-    expect(
-      (await reader.covey.json("services")).find(({ spec }) => spec.name === "front"),
-    ).toMatchObject({
-      phase: "running",
-      certificate: { delivered: true },
-    });
+    const services = await reader.covey.json("services");
+    const viewOf = (name: string) => services.find(({ spec }) => spec.name === name);
+    expect([viewOf("front")?.phase, viewOf("web")?.certificate?.delivered]).toEqual([
+      "running",
+      true,
+    ]);
   });
   await reader.lab.boot("h3");
   await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));

@@ -137,7 +137,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     if (!this.view(spec))
       throw new ControlError(
         "conflict",
-        `the cluster gets no certificate for service '${name}': give it domains, or replace your own certificate by a deploy`,
+        `the cluster gets no certificate for service '${name}': name a service that 'covey domains' lists, give this one domains, or replace your own certificate by a deploy`,
       );
     await this.load();
     // A certificate that is not known yet is ordered as soon as it is.
