@@ -116,6 +116,8 @@ async function run(
     memMiB: 32,
     killGraceMs: 0,
     ports: [{ name: "main", containerPort: iperfPort }],
+    // The bench starts iperf in the container later.
+    awaitPort: false,
     constraints: [{ attribute: "node", operator: "CLUSTER", value: node }],
     ...service,
   });
