@@ -136,6 +136,7 @@ function service(readiness?: { readonly command: string[] }) {
     cpus: 0.25,
     memMiB: 16,
     ports: [{ name: "http", containerPort: 80 }],
+    awaitPort: false,
     ...(readiness && { readiness: { kind: "command" as const, intervalMs: 200, ...readiness } }),
   };
 }
