@@ -47,7 +47,8 @@ async function running(service: string): Promise<string> {
 
 /** The processes that must outlive every shortage. */
 async function innocents(): Promise<string[]> {
-  const db = await host().shell("pgrep -f '^busybox dd if=/dev/zero bs=300M'");
+  // BusyBox's dd overwrites each '=' of its arguments.
+  const db = await host().shell("pgrep -f '^busybox dd if./dev/zero bs.300M'");
   return [await daemons(), db];
 }
 
