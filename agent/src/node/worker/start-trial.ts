@@ -1,5 +1,5 @@
 /**
- * What a new instance with the default readiness must show once, beyond a socket that listens. Servers
+ * A new instance with the default readiness passes these trials once, after its socket listens. Servers
  * such as gunicorn listen before their workers have loaded the app, which may yet fail.
  */
 import type { Clock } from "../../ports/clock";
