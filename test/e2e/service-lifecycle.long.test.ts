@@ -1,7 +1,9 @@
 /** A service on a cluster of one node: created, scaled, changed and destroyed by Terraform. */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
+import type { TaskView } from "../../agent/src/contract/index";
 import type { ServiceSpec } from "../../agent/src/model/service";
 import { consulBinary } from "../../agent/test/consul/consul-binary";
 import { run } from "../../scripts/command";
@@ -151,6 +153,32 @@ describe("a service described in Terraform", () => {
     expectDone(await project.apply());
     expect(await covey("services")).toMatch(/web +covey-demo-web:1 +running/);
     expect(await containers()).toEqual(before);
+  });
+
+  it("takes an instance that hangs out of DNS without a check, until it goes on", async () => {
+    place.write(project, { web: place.service({ instances: 1, health: null }) });
+    expectDone(await project.apply());
+    const only = (isWanted: (task: TaskView) => boolean) => async () => {
+      const tasks = (await covey.json("tasks", "web")).filter(
+        (one) => one.state === "TASK_RUNNING",
+      );
+      return tasks.length === 1 ? tasks.find(isWanted) : undefined;
+    };
+    const patience = { deadlineMs: 180_000, everyMs: 2000 };
+    const isReady = only(({ healthy }) => healthy === true);
+    const {
+      address,
+      ports,
+      containerId = "",
+    } = await waitFor("one ready instance", patience, isReady);
+    const signalAll = (signal: string) =>
+      run("docker", ["exec", containerId, "busybox", "kill", signal, "-1"]);
+    await signalAll("-STOP");
+    const client = connect(ports[0]?.hostPort ?? 0, address).on("error", () => undefined);
+    const hangs = only(({ healthy, message }) => !healthy && message.includes("the program hangs"));
+    await waitFor("the hang to be noticed", patience, hangs).finally(() => client.destroy());
+    await signalAll("-CONT");
+    await waitFor("the instance to be ready again", patience, isReady);
   });
 
   it("leaves nothing behind when everything is destroyed", async () => {

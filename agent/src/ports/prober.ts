@@ -20,8 +20,8 @@ export interface Listener {
   /** `0.0.0.0` for every address, also of IPv6. Another address of IPv6 is `::1` or `ipv6`. */
   readonly address: string;
   readonly port: number;
-  /** A connection waits for the program to accept it. */
-  readonly hasWaiting?: true;
+  /** How many connections wait for the program to accept them. Absent: none. */
+  readonly waiting?: number;
 }
 
 /**
@@ -31,6 +31,8 @@ export interface Listener {
 export interface ContainerSockets {
   /** How many listen or are connected. This costs next to nothing. */
   count(pid: number): number | undefined;
+  /** How many connections have ever come in, to any port, whether the program has accepted them or not. */
+  arrivals(pid: number): number | undefined;
   /** This costs some milliseconds of a processor. It may stop when one of them `isEnough`. */
   listeners(
     container: { readonly id: string; readonly pid: number },

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { listenersIn, socketCount } from "./listeners";
+import { arrivalCount, listenersIn, socketCount } from "./listeners";
 
 const container = { id: "c0ffee", pid: 7 };
 const never = (): boolean => false;
@@ -50,10 +50,10 @@ it("reads a table of many sockets whole, also on a kernel without IPv6", async (
   expect((await listenersIn(container, never, proc))?.map(({ port }) => port)).toEqual(ports);
 });
 
-it("says whether a connection waits to be accepted", async () => {
+it("says how many connections wait to be accepted", async () => {
   write("net/tcp", row("00000000:1F40").replace("0A 00000000:00000000", "0A 00000000:00000010"));
   expect(await listenersIn(container, never, proc)).toEqual([
-    { address: "0.0.0.0", port: 8000, hasWaiting: true },
+    { address: "0.0.0.0", port: 8000, waiting: 16 },
   ]);
 });
 
@@ -63,6 +63,16 @@ it("counts the sockets of both families", () => {
   expect(socketCount(7, proc)).toBe(2);
   write("net/sockstat6", "TCP6: inuse 1", "UDP6: inuse 4");
   expect(socketCount(7, proc)).toBe(3);
+});
+
+it("counts the connections that have come in", () => {
+  expect(arrivalCount(7, proc)).toBeUndefined();
+  write(
+    "net/snmp",
+    "Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails",
+    "Tcp: 1 200 120000 -1 12 345 6",
+  );
+  expect(arrivalCount(7, proc)).toBe(345);
 });
 
 it("knows nothing if the process is gone, or is not the container's", async () => {

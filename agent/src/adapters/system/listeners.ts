@@ -8,13 +8,19 @@ const chunkBytes = 1024;
 const listening = "0A";
 
 export function socketCount(pid: number, proc = "/proc"): number | undefined {
-  const ofV4 = inUse(`${proc}/${pid}/net/sockstat`);
-  return ofV4 === undefined ? undefined : ofV4 + (inUse(`${proc}/${pid}/net/sockstat6`) ?? 0);
+  const inUse = (file: string) => numberIn(`${proc}/${pid}/net/${file}`, /^TCP6?: inuse (\d+)/m);
+  const ofV4 = inUse("sockstat");
+  return ofV4 === undefined ? undefined : ofV4 + (inUse("sockstat6") ?? 0);
 }
 
-function inUse(file: string): number | undefined {
+/** The sixth counter is PassiveOpens (RFC 4022). Linux raises it when a connection joins a queue. */
+export function arrivalCount(pid: number, proc = "/proc"): number | undefined {
+  return numberIn(`${proc}/${pid}/net/snmp`, /^Tcp:(?: -?\d+){5} (\d+)/m);
+}
+
+function numberIn(file: string, pattern: RegExp): number | undefined {
   try {
-    const count = /^TCP6?: inuse (\d+)/m.exec(readFileSync(file, "utf8"))?.[1];
+    const count = pattern.exec(readFileSync(file, "utf8"))?.[1];
     return count === undefined ? undefined : Number(count);
   } catch {
     return undefined;
@@ -60,7 +66,7 @@ async function listenersOf(table: string): Promise<Listener[]> {
         address: addressOf(address),
         port: Number.parseInt(port, 16),
         // For a socket that listens, rx_queue counts the connections that are not accepted yet.
-        ...(/[^0]/.test(queue) && { hasWaiting: true as const }),
+        ...(/[^0]/.test(queue) && { waiting: Number.parseInt(queue, 16) }),
       }));
     }
   } finally {

@@ -1,7 +1,7 @@
 import { request } from "node:http";
 import { connect } from "node:net";
 import { nothingListens, tooLate } from "../../ports/prober";
-import { listenersIn, socketCount } from "./listeners";
+import { arrivalCount, listenersIn, socketCount } from "./listeners";
 import { isOverloaded } from "./pressure";
 import type { HttpQuestion, ProbeFault, Prober } from "../../ports/prober";
 
@@ -17,7 +17,7 @@ const heldMs = 100;
 
 /** Probes tasks over the network, each time on a new connection. gRPC has its own adapter. */
 export function createProber(): Omit<Prober, "grpc"> {
-  const sockets = { count: socketCount, listeners: listenersIn };
+  const sockets = { count: socketCount, arrivals: arrivalCount, listeners: listenersIn };
   return { http: probeHttp, tcp: probeTcp, sockets, overloaded: isOverloaded };
 }
 

@@ -10,9 +10,11 @@ const at = (address: string, port = 80): Listener => ({ address, port });
 
 let connections: number;
 let readings: number;
+let arrivals: () => number;
 
 beforeEach(() => {
   connections = readings = 0;
+  arrivals = () => readings;
 });
 
 /** Every connection to the task's port succeeds, as behind Docker's proxy. */
@@ -25,6 +27,7 @@ async function launched(
   if (program) bench.containers.program = program;
   const sockets: ContainerSockets = {
     count: () => listening() && connections + (listening()?.length ?? 0),
+    arrivals: () => arrivals(),
     listeners: () => {
       readings++;
       return Promise.resolve(listening());
@@ -62,7 +65,7 @@ it.each<[Listener[], TaskSpec["network"], string | undefined]>([
 });
 
 describe("a new instance", () => {
-  const busy: Listener = { ...at("0.0.0.0"), hasWaiting: true };
+  const busy: Listener = { ...at("0.0.0.0"), waiting: 1 };
 
   it("is ready when it has accepted its one connection, and a queue is no fault after that", async () => {
     let sockets = [busy];
@@ -135,6 +138,33 @@ it("a task is in DNS while it listens, says each new reason once, and is never e
     "healthy",
     "nothing listens on port 80",
   ]);
+});
+
+describe("an instance with a queue", () => {
+  it.each<[string, (seconds: number) => [waiting: number, accepted: number], boolean]>([
+    ["that grows while it accepts nothing", (seconds) => [seconds, 0], false],
+    ["that is full while it accepts nothing", () => [511, 0], false],
+    ["that grows while it works", (seconds) => [seconds, seconds], true],
+    ["that stays as long while it works", (seconds) => [9, seconds], true],
+    ["that moves once in 50 s", (seconds) => [seconds, Math.floor(seconds / 50)], true],
+  ])("%s", async (_, queueAfter, staysReady) => {
+    let [waiting, accepted] = [0, 0];
+    arrivals = () => waiting + accepted;
+    const bench = await launched(() => [{ ...at("0.0.0.0"), ...(waiting > 0 && { waiting }) }]);
+    const inDns: number[] = [];
+    for (let seconds = 5; seconds <= 300; seconds += 5) {
+      [waiting, accepted] = queueAfter(seconds);
+      await bench.clock.advanceSettled(5000);
+      inDns.push(bench.catalog.passing("web").length);
+    }
+    expect(new Set(inDns.slice(0, 12))).toEqual(new Set([1]));
+    expect(new Set(inDns.slice(25))).toEqual(new Set([staysReady ? 1 : 0]));
+    expect(bench.last("t1").message).toMatch(staysReady ? "healthy" : "the program hangs");
+
+    accepted += 1;
+    await bench.clock.advanceSettled(4000);
+    expect(bench.catalog.passing("web")).toHaveLength(1);
+  });
 });
 
 it("the costly table is read rarely, and still a port that closes is noticed", async () => {

@@ -3,6 +3,7 @@ import type { TaskPort, TaskSpec } from "../../model/task/task";
 import type { Clock } from "../../ports/clock";
 import type { Containers, FoundContainer, ImageCheck } from "../../ports/containers";
 import type { Listener, ProbeFault, Prober } from "../../ports/prober";
+import { queueWatch } from "./queue-watch";
 import { startTrial } from "./start-trial";
 
 type Probe = () => Promise<ProbeFault | undefined>;
@@ -49,10 +50,11 @@ export function listeningProbe(
   let container: FoundContainer | undefined;
   let last: Reading | undefined;
   let trial: Probe | undefined;
+  const stalls = queueWatch();
   const hasWaiting = async (): Promise<boolean> => {
     const { id = "", pid } = container ?? {};
     const found = pid === undefined ? undefined : await sockets.listeners({ id, pid }, serves);
-    return found?.some((one) => serves(one) && one.hasWaiting) ?? false;
+    return found?.some((one) => serves(one) && one.waiting !== undefined) ?? false;
   };
   const listens: Probe = async () => {
     const { id = "", pid } = container ?? {};
@@ -61,7 +63,10 @@ export function listeningProbe(
     if (last && stands(last, count, atMs)) return last.fault;
     const found = await sockets.listeners({ id, pid }, serves);
     if (!found) return connects();
-    const fault = found.some(serves) ? undefined : explain(found, port, nodeAddress !== undefined);
+    const served = found.find(serves);
+    const fault = served
+      ? stalls({ waiting: served.waiting ?? 0, arrivals: sockets.arrivals(pid), atMs })
+      : explain(found, port, nodeAddress !== undefined);
     last = { fault, listeners: found.length, count, atMs };
     return fault;
   };
