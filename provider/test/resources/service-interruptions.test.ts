@@ -133,6 +133,11 @@ describe("a changed port", () => {
     expect(await warningsOf(client("api--primary"), target(http(81)))).toEqual(warning);
   });
 
+  it.each(["cluster", "bridge", "host"])("is a warning on the network %s", async (network) => {
+    const [before, after] = target(http(81));
+    expect(await warningsOf([{ ...before, network }, after], client("api"))).toEqual(warning);
+  });
+
   it("is none if the old port stays", async () => {
     expect(await warningsOf(target(http(81), http(80, "old")), client("api"))).toEqual([]);
   });

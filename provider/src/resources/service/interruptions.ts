@@ -103,10 +103,10 @@ function isKeptService(one: Declared): one is KeptService {
   return one.type === "covey_service" && one.prior !== undefined;
 }
 
-/** On the cluster network, a link also carries the ports that its target does not declare. */
-function closedPorts({ ports, shared_ports, network }: ServicePlan, prior: ServiceModel): number[] {
+/** The cluster network also carries undeclared ports, but the program has probably left such a port. */
+function closedPorts({ ports, shared_ports }: ServicePlan, prior: ServiceModel): number[] {
   const next = { ports, shared_ports };
-  if (!allKnown(next) || network === "cluster") return [];
+  if (!allKnown(next)) return [];
   return linkedPorts(prior).filter((port) => !linkedPorts(next).includes(port));
 }
 
