@@ -1,4 +1,4 @@
-import { evenRank } from "../../model/sharing/rank";
+import { evenRank, type Rank } from "../../model/sharing/rank";
 import type { JobSpec } from "../../model/job";
 import type { Offer } from "../../model/sharing/offer";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
@@ -8,6 +8,7 @@ import { launchedTask } from "../kit/known-task";
 import { OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
 import { VolumeNeed } from "../kit/volume-places";
+import { spreadingVolumes } from "../kit/volume-spread";
 import { nextParts, type Place } from "./advance";
 import { type JobState, specOf } from "./job-state";
 import { addAttempt, liveAttempt, type Part, type Run } from "./run";
@@ -70,16 +71,20 @@ export function placingOf(
   if (!plan) return undefined;
   const { spec, member = Number(part.key), refusal } = plan;
   const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, member);
+  const rankOf = (node: string): Rank => ({
+    ...evenRank,
+    isUnfit: state.nodes.facts.isUnfit(node, spec),
+    load: loadOn(run, part, node),
+  });
   const termsFor = <R extends Room>(rooms: readonly R[]): PlacingTerms<R> => ({
     need: spec,
     facts: state.nodes.facts,
     explainVolumes: (room) => refusal ?? volumes?.explainForJob(room, spec.name),
     rooms: spec.everywhere ? rooms.filter(({ node }) => node === part.key) : rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
-    rankOf: (node) => ({
-      ...evenRank,
-      isUnfit: state.nodes.facts.isUnfit(node, spec),
-      load: loadOn(run, part, node),
+    rankOf: spreadingVolumes(rankOf, volumes, {
+      volumes: state.volumes,
+      tasks: state.tasks.values(),
     }),
   });
   return { spec, volumes, termsFor };

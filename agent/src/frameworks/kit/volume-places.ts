@@ -113,6 +113,13 @@ export class VolumeNeed {
     return this.uses.flatMap(({ member }) => member.copy?.node ?? []);
   }
 
+  /** Whether the task decides on which node's disk a volume will lie. */
+  get makesCopy(): boolean {
+    return this.uses.some(
+      ({ volume, member }) => localMiB(volume) > 0 && (!member.copy || member.replaceable),
+    );
+  }
+
   /** Whether all its volumes follow it to any node. */
   get roams(): boolean {
     return this.uses.length > 0 && this.uses.every(({ member }) => roams(member));

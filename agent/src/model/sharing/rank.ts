@@ -8,6 +8,8 @@ export interface Rank {
   readonly load: number;
   /** How far the node is from the workload's data. Nearer nodes come first. */
   readonly distance: number;
+  /** For a task that makes a new volume: the volumes that the node holds. Fewer come first. */
+  readonly volumes: number;
   /** The workload's tasks of older versions on the node. Fewer come first. */
   readonly oldTasks: number;
 }
@@ -18,6 +20,7 @@ export const evenRank: Rank = {
   hasPredecessor: false,
   load: 0,
   distance: 0,
+  volumes: 0,
   oldTasks: 0,
 };
 
@@ -25,12 +28,14 @@ export const evenRank: Rank = {
 export function compareRanks(a: Rank, b: Rank): number {
   if (a.isUnfit !== b.isUnfit) return a.isUnfit ? 1 : -1;
   if (a.hasPredecessor !== b.hasPredecessor) return a.hasPredecessor ? -1 : 1;
-  return a.load - b.load || a.distance - b.distance || a.oldTasks - b.oldTasks;
+  return (
+    a.load - b.load || a.distance - b.distance || a.volumes - b.volumes || a.oldTasks - b.oldTasks
+  );
 }
 
 /** The rank once the node has got more of the workload's tasks. The first of them is the successor. */
 export function withTasks(rank: Rank, count: number): Rank {
   if (count === 0) return rank;
-  const { isUnfit, load, distance, oldTasks } = rank;
-  return { isUnfit, hasPredecessor: false, load: load + count, distance, oldTasks };
+  const { isUnfit, load, distance, volumes, oldTasks } = rank;
+  return { isUnfit, hasPredecessor: false, load: load + count, distance, volumes, oldTasks };
 }

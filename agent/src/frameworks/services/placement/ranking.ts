@@ -34,6 +34,7 @@ export function rankerOf(sight: Sight, predecessors: readonly Instance[]): (node
       hasPredecessor: waiting > 0 && current === 0 && failures < 2,
       load: current + failures - Number(isExcused),
       distance: distanceOf(holders, node, isExcused),
+      volumes: 0,
       // With `near` they would push their successors to other nodes in each update.
       oldTasks: holders ? 0 : others - waiting,
     };

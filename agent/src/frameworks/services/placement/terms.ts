@@ -1,5 +1,6 @@
 /** The rules by which `Placing` finds a node for an instance. */
 import type { PlacingTerms, Room } from "../../kit/placement";
+import { spreadingVolumes } from "../../kit/volume-spread";
 import type { Launch } from "../reconcile/plan";
 import { heldPorts, predecessorsOf } from "../reconcile/succession";
 import type { Sight } from "../state/sight";
@@ -38,6 +39,10 @@ export function launchTerms<R extends Room>(
   const isTaken = (node: string): boolean => isAlone && sight.counts.nodes.on(node) > 0;
   return {
     ...terms,
+    rankOf: spreadingVolumes(terms.rankOf, volumes, {
+      volumes: sight.cluster.volumes,
+      tasks: sight.cluster.instances(),
+    }),
     explainVolumes: (room) =>
       volumes.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
   };
