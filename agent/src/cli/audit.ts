@@ -4,6 +4,7 @@ import type { ApiClient, CallOptions } from "../contract/index";
 import { pointInTime } from "./logs";
 import type { Question } from "./question";
 import { UsageError } from "./usage-error";
+import { printable } from "./table";
 
 type Filter = NonNullable<Parameters<ApiClient["audit"]>[0]>;
 
@@ -101,9 +102,4 @@ const columns: Format = {
 /** The widths are fixed, because later pages are not known yet. */
 function row(time: string, who: string, outcome: string, what: string): string {
   return `${printable([time.padEnd(24), who.padEnd(12), outcome.padEnd(7), what].join("  "))}\n`;
-}
-
-/** A name in a refused request could otherwise forge a line, or send codes to the terminal. */
-function printable(text: string): string {
-  return text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "\uFFFD");
 }

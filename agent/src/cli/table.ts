@@ -22,3 +22,8 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 export function cell(text: string | undefined): string {
   return text === undefined || text === "" ? "-" : text.replaceAll(/\s+/g, " ");
 }
+
+/** Text from outside could otherwise forge a line, or send codes to the terminal. */
+export function printable(text: string): string {
+  return text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "\uFFFD");
+}

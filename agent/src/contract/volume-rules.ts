@@ -41,9 +41,18 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
       "take only LIKE, UNLIKE, or CLUSTER with a value: spread members by the constraints of their service",
     ),
     ...within("backup", backupProblems(backup)),
+    ...within("backup", retentionProblems(backup)),
     ...within("backup", within("drill", timeProblems(backup?.drill))),
     ...within("restoreFrom", sourceProblems(restoreFrom)),
   ];
+}
+
+function retentionProblems(backup: VolumeInput["backup"]): RuleProblem[] {
+  return problemIf(
+    backup?.pointInTime && backup.keep === 1,
+    "keep",
+    "is 1, but a restore to a time needs the backup before that time and the one after it: keep 2 or more",
+  );
 }
 
 function sourceProblems(source: VolumeInput["restoreFrom"]): RuleProblem[] {

@@ -118,7 +118,12 @@ export interface VolumeMemberView {
   /** Why the last move, snapshot or restore was given up. */
   readonly givenUp: string | undefined;
   readonly snapshots: Copy["snapshots"];
-  readonly oldCopies: readonly Pick<OldCopy, "id" | "node" | "storage" | "foreign" | "doomed">[];
+  readonly oldCopies: readonly OldCopyView[];
+}
+
+interface OldCopyView extends Pick<OldCopy, "id" | "node" | "storage" | "foreign" | "doomed"> {
+  /** When a restore put other data in its place, calendar time. */
+  readonly replacedMs?: number | undefined;
 }
 
 /** `GET /v1/volumes`, `GET /v1/volumes/NAME`. */

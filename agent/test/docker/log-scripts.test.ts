@@ -89,6 +89,31 @@ describeWith("Docker", dockerProbe, "backups with a log", () => {
       expect(await reaches()).toEqual([3, undefined, undefined]);
     });
 
+    it("store a tail without a backup, replay it last, and forget it with its base", async () => {
+      await backUp(1, { segments: [1, 4] });
+      writeFileSync(join(bench.data, "archive/tail"), `77-a 5 7 ${later + 2}.5\n`);
+      expect(await bench.run("save-log")).toMatchObject({ code: 0 });
+      expect(await reaches()).toEqual([2]);
+      expect(await restore(later + 2)).toMatchObject({ code: 0 });
+      expect([read("base"), read("replay/1/manifest")]).toEqual(["1", `77-a 5 7 ${later + 2}.5\n`]);
+      await backUp(3, { segments: [9, 9] }, { COVEY_LOG: "any", COVEY_EXTRA: "1", KEEP: "1" });
+      await backUp(4, { segments: [9, 10] }, { KEEP: "2" });
+      expect(await reaches()).toEqual([2, 4, undefined]);
+      await backUp(5, { segments: [9, 11] }, { KEEP: "2" });
+      expect(readdirSync(join(bench.repository, "snapshots"))).toHaveLength(2);
+    });
+
+    it("continue a former turn only up to its end, and print the notes of a backup", async () => {
+      await backUp(1, { segments: [1, 4] });
+      bench.hold({ ".covey-restore-notes": "mind the gap\n" });
+      mkdirSync(join(bench.data, "archive"));
+      writeFileSync(join(bench.data, "archive/manifest"), `77-a 1 9 ${later + 9}\n`);
+      const turns = { COVEY_TURN: "b", COVEY_FORMER_END: `${later + 5}` };
+      await bench.run("backup", { COVEY_LOG: "whole", ...turns });
+      expect(await reaches()).toEqual([5, undefined]);
+      expect((await restore(later + 4)).output).toMatch(/^note: mind the gap$/m);
+    });
+
     it("take the volume's own data, and refuse to choose among others", async () => {
       for (const [index, data] of ["aa", "aa", "bb", "bb"].entries())
         await backUp(index + 1, { segments: [1, index + 1] }, { COVEY_DATA: data });

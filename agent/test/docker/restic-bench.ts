@@ -53,7 +53,7 @@ export class ResticBench {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(this.data, name), text);
   }
 
-  run(script: "backup" | "restore" | "list", env: Env = {}): Promise<Ended> {
+  run(script: "backup" | "restore" | "list" | "save-log", env: Env = {}): Promise<Ended> {
     return this.shell(scripts.common + scripts[script], env);
   }
 

@@ -1,6 +1,6 @@
 /** `covey volumes backups`: a run of the volume's own job reads the repository, and prints the list. */
 import { randomBytes } from "node:crypto";
-import type { ApiClient, VolumeView } from "../../contract/index";
+import type { ApiClient, RunView, VolumeView } from "../../contract/index";
 import {
   type Backup,
   coveredPeriods,
@@ -13,14 +13,27 @@ import { RunFollower } from "../jobs/follow-run";
 import { cell, table } from "../table";
 import type { Tell } from "./follow";
 
-type Client = Pick<ApiClient, "volume" | "startRun" | "findRun" | "logs" | "whyJob">;
+export type Client = Pick<ApiClient, "volume" | "startRun" | "findRun" | "logs" | "whyJob">;
 
 /** Oldest first. Throws Error if the repository cannot be read. */
 export async function listBackups(client: Client, name: string, tell: Tell): Promise<Backup[]> {
   const volume = await client.volume(name);
   const request = { key: randomBytes(4).toString("hex"), env: listingEnv };
+  const begun = await client.startRun(readerOf(volume), request);
+  const { run, stdout, stderr } = await outputOf(client, begun, tell);
+  if (run.state === "succeeded") return parseBackups(stdout, volume.uid);
+  for (const line of stderr.split("\n")) if (line) tell(cell(line));
+  throw new Error(`the backups of volume '${name}' cannot be listed: ${run.message}`);
+}
+
+/** Waits for the run's end. */
+export async function outputOf(
+  client: Client,
+  begun: RunView,
+  tell: Tell,
+): Promise<{ run: RunView; stdout: string; stderr: string }> {
   const parts: Record<"stdout" | "stderr", Uint8Array[]> = { stdout: [], stderr: [] };
-  const run = await new RunFollower(client, await client.startRun(readerOf(volume), request), {
+  const run = await new RunFollower(client, begun, {
     streams: ["stdout", "stderr"],
     show: (stream, data) => {
       parts[stream === "stderr" ? stream : "stdout"].push(data);
@@ -28,10 +41,8 @@ export async function listBackups(client: Client, name: string, tell: Tell): Pro
     },
     tell,
   }).untilEnd();
-  if (run.state === "succeeded")
-    return parseBackups(Buffer.concat(parts.stdout).toString(), volume.uid);
-  for (const line of Buffer.concat(parts.stderr).toString().split("\n")) if (line) tell(cell(line));
-  throw new Error(`the backups of volume '${name}' cannot be listed: ${run.message}`);
+  const text = (stream: keyof typeof parts): string => Buffer.concat(parts[stream]).toString();
+  return { run, stdout: text("stdout"), stderr: text("stderr") };
 }
 
 /** The job that has the repository's secrets. */

@@ -14,7 +14,10 @@ function cluster(listed: readonly string[], afterBackup?: readonly string[], poi
   let rows = listed;
   const client = {
     volume: () =>
-      Promise.resolve({ spec: { name: "db", backup: { pointInTime } }, uid: "aa", declared: true }),
+      Promise.resolve({
+        ...{ spec: { name: "db", backup: { pointInTime } }, uid: "aa", declared: true },
+        members: [{ member: 0, state: "claimed", oldCopies: [] }],
+      }),
     startRun(job: string) {
       jobs.push(job);
       const fails = job === "backup-db" && !afterBackup;
@@ -58,7 +61,7 @@ it.each([
   ["2026-01-05 11:00", "must be a time with its zone", 0],
   ["2026-01-05T09:00:00Z", "is outside the covered periods", 0],
   ["2126-01-05T09:00:00Z", "is in the future", 0],
-  ["2026-01-05T13:00:00Z", "another has failed (no member is ready)", 1],
+  ["2026-01-05T13:00:00Z", "which has failed (no member is ready)", 1],
 ])("refuses %s with the periods", async (time, why, taken) => {
   const { restore, backups } = cluster(two);
   const message = await restore(time).then(String, String);

@@ -1,40 +1,62 @@
 /** `covey volumes restore --time`: makes sure that a backup covers the time, before anything is restored. */
 import { randomBytes } from "node:crypto";
-import { type ApiClient, readZonedTime, type VolumeAction } from "../../contract/index";
+import {
+  readZonedTime,
+  type VolumeAction,
+  type VolumeMemberView,
+  type VolumeView,
+} from "../../contract/index";
 import { type Backup, coveredPeriods, periodInWords } from "../../contract/text/backup-list";
+import { runVariables } from "../../model/volume/run-variables";
 import { jobsOf, zonedTimePattern } from "../../model/volume/volume";
 import { RunFollower } from "../jobs/follow-run";
 import { cell } from "../table";
-import { listBackups } from "./backups";
+import { type Client, listBackups } from "./backups";
 import type { Tell } from "./follow";
+
+type Env = Record<string, string>;
 
 /** The clock of this machine may be behind that of the cluster. */
 const clocksDifferMs = 60_000;
 
-/** Takes a backup if the time lies after the last one. Throws Error with the covered periods. */
+/** Stores the log that no backup has yet, if the time needs it. Throws Error with the covered periods. */
 export async function restoreToTime(
-  client: ApiClient,
+  client: Client,
   name: string,
   typed: string,
   tell: Tell,
 ): Promise<VolumeAction> {
-  const { backup } = (await client.volume(name)).spec;
+  const volume = await client.volume(name);
+  const isOn = volume.spec.backup?.pointInTime;
   let backups = await listBackups(client, name, tell);
-  const refusal = (why: string): Error =>
-    new Error(`--time '${cell(typed)}' ${why}. ${coverageOf(name, backups, backup?.pointInTime)}`);
+  const refusal = (why: string, wayOut = ""): Error =>
+    new Error(`--time '${cell(typed)}' ${why}. ${coverageOf(name, backups, isOn)}${wayOut}`);
   const time = readZonedTime(typed.trim())?.text;
   if (time === undefined) throw refusal(`must be ${zonedTimePattern.rule}`);
   const ms = Date.parse(time);
   if (ms > Date.now() + clocksDifferMs) throw refusal("is in the future");
-  if (backup?.pointInTime && !covers(backups, ms) && isAfterLast(backups, ms)) {
+  const lacksLog = (): boolean => isOn === true && !covers(backups, ms) && hasBase(backups, ms);
+  const store = async (job: string, env: Env): Promise<string | undefined> => {
+    const failure = await failureOfRun(client, { job, env }, tell);
+    if (failure === undefined) backups = await listBackups(client, name, tell);
+    return failure;
+  };
+  let failure: string | undefined;
+  if (lacksLog()) {
     tell(`no backup has the log up to ${time} yet, so another backup is taken`);
-    const failure = await backUp(client, name, tell);
-    if (failure !== undefined)
-      throw refusal(`is after the last backup, and another has failed (${cell(failure)})`);
-    backups = await listBackups(client, name, tell);
+    failure = await store(jobsOf(name).backup, { [runVariables.extra]: "1" });
   }
-  if (!covers(backups, ms)) throw refusal("is outside the covered periods");
-  return { action: "restore-time", time };
+  for (const { member } of volume.members.filter(isReachable)) {
+    if (failure === undefined || !lacksLog()) break;
+    tell(
+      `that backup has failed (${cell(failure)}), so only the log of member ${member} is stored`,
+    );
+    await store(jobsOf(name).restore, { [runVariables.saveLog]: `${member}` });
+  }
+  if (covers(backups, ms)) return { action: "restore-time", time };
+  throw failure === undefined
+    ? refusal("is outside the covered periods", undoFor(volume, ms))
+    : refusal(`needs another backup, which has failed (${cell(failure)})`);
 }
 
 function covers(backups: readonly Backup[], ms: number): boolean {
@@ -43,19 +65,34 @@ function covers(backups: readonly Backup[], ms: number): boolean {
   );
 }
 
-/** The newest backup marks its log some time before restic begins, so the periods count too. */
-function isAfterLast(backups: readonly Backup[], ms: number): boolean {
-  const own = backups.filter(({ data }) => data === "own");
-  const ends = own.flatMap(({ covers: period }) => (period ? Date.parse(period.until) : []));
-  return own.some(({ time }) => Date.parse(time) <= ms) && ends.every((endMs) => endMs <= ms);
+function hasBase(backups: readonly Backup[], ms: number): boolean {
+  return backups.some(({ data, time }) => data === "own" && Date.parse(time) <= ms);
 }
 
-/** Resolves to the reason if the backup has failed. */
-async function backUp(client: ApiClient, name: string, tell: Tell): Promise<string | undefined> {
-  const begun = await client.startRun(jobsOf(name).backup, { key: randomBytes(4).toString("hex") });
+function isReachable({ state }: VolumeMemberView): boolean {
+  return ["free", "claimed", "releasing"].includes(state);
+}
+
+/** undefined: the run has succeeded. */
+async function failureOfRun(
+  client: Client,
+  { job, env }: { readonly job: string; readonly env: Env },
+  tell: Tell,
+): Promise<string | undefined> {
+  const begun = await client.startRun(job, { key: randomBytes(4).toString("hex"), env });
   const quiet = { streams: [], show: () => Promise.resolve(), tell };
   const { state, message } = await new RunFollower(client, begun, quiet).untilEnd();
   return state === "succeeded" ? undefined : message;
+}
+
+/** The log since the last backup before a restore is only in the data that the restore has replaced. */
+function undoFor({ spec: { name }, members }: VolumeView, ms: number): string {
+  const [copy] = members
+    .flatMap(({ oldCopies }) => oldCopies)
+    .filter(({ replacedMs = 0 }) => replacedMs > ms)
+    .sort((a, b) => (a.replacedMs ?? 0) - (b.replacedMs ?? 0));
+  if (!copy) return "";
+  return `. A restore has replaced the data of that time, and its old copy may have the log: run 'covey volumes restore ${name} --copy ${copy.id}', and then this command again`;
 }
 
 function coverageOf(name: string, backups: readonly Backup[], isOn = false): string {

@@ -9,6 +9,7 @@ import { listBackups, showBackups } from "./backups";
 import { showDrilled } from "./drills";
 import { follow, followDrill, type Tell } from "./follow";
 import { importData, showImported } from "./import";
+import { tellRestoreNotes } from "./restore-notes";
 import { restoreToTime } from "./restore-time";
 import { showVolumes, showWhy } from "./show";
 
@@ -32,7 +33,10 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
         const [name = "", member = options.member] = typed.split("/");
         const number = numberOf(member);
         const action = await actionOf(options, client, name);
-        return follow(client, name, { ...action, member: number }, tell);
+        const volume = await follow(client, name, { ...action, member: number }, tell);
+        if (["restore-backup", "restore-time"].includes(action.action))
+          await tellRestoreNotes(client, volume, tell);
+        return volume;
       },
       show: showWhy,
     }));
@@ -122,7 +126,14 @@ function registerBackups(
   );
   inquire(
     add("drill <name>", "restore its newest backup into a second copy, check that, and discard it"),
-    ([name = ""]) => ({ ask: (client) => followDrill(client, name, tell), show: showDrilled }),
+    ([name = ""]) => ({
+      ask: async (client) => {
+        const volume = await followDrill(client, name, tell);
+        await tellRestoreNotes(client, volume, tell);
+        return volume;
+      },
+      show: showDrilled,
+    }),
   );
 }
 

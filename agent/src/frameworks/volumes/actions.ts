@@ -19,6 +19,7 @@ import { renewed } from "./replacement";
 import { broughtBack, requestRestore, withOldCopies } from "./restore";
 import { hasData } from "./rules";
 import { withSnapshot } from "./snapshots";
+import { withMemberSetBack } from "./turns";
 
 interface Subject {
   readonly registry: Registry;
@@ -161,9 +162,10 @@ function restoreCopy(subject: Subject, id: string): Volume {
     );
   if (copy.missing)
     throw refusal(subject, `does not find that copy on node ${copy.node}: mount its disk first`);
-  return copy.group === undefined && volume.members > 1
-    ? withMember(volume, number, advanced(rest, broughtBack(rest, copy)))
-    : withOldCopies(registry, volume, copy);
+  if (copy.group !== undefined || volume.members === 1)
+    return withOldCopies(registry, volume, copy);
+  const back = withMember(volume, number, advanced(rest, broughtBack(rest, copy)));
+  return withMemberSetBack(registry, back, number);
 }
 
 function named<T extends { readonly id: string }>(

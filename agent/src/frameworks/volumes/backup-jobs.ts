@@ -11,7 +11,7 @@ import type { JobSpec } from "../../model/job";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import scripts from "./restic/generated.json";
 
-type Script = Exclude<keyof typeof scripts, "common">;
+type Script = Exclude<keyof typeof scripts, "common" | "upload">;
 
 type Repository = Omit<NonNullable<ParsedVolume["restoreFrom"]>, "volume" | "backup" | "time">;
 

@@ -10,6 +10,7 @@ import { hasBackedUp, repositoryOf, running } from "./backup-jobs";
 import { findJob } from "./declaration";
 import { acceptsGap, logGapCode } from "./log-gaps";
 import type { Registry } from "./registry";
+import { turnVariables } from "./turns";
 
 /** How long a run waits for a source. A scheduled run outlasts a reboot; a person wants an answer. */
 const patienceMs = { schedule: 900_000, request: 60_000 } as const;
@@ -53,6 +54,8 @@ export class BackupRuns implements JobOwner {
     const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
     if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
     if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec) };
+    const logOf = attempt.env[runVariables.saveLog];
+    if (logOf !== undefined) return savingLog(volume, spec, Number(logOf));
     const isDrill = runVariables.drill in attempt.env;
     const own = flag(isDrill || this.hasLostNode(volume) || hasLostCluster(volume));
     return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: own })) };
@@ -89,7 +92,7 @@ export class BackupRuns implements JobOwner {
     if (refusal !== undefined) return { spec: job, refusal };
     const last = sources.findIndex((number) => members[number]?.copy?.node === lastSource(view));
     const member = inTurn(sources, last, attempt);
-    const { node = "", storage = node } = members[member]?.copy ?? {};
+    const { node = "" } = members[member]?.copy ?? {};
     const env = {
       COVEY_HAD_BACKUP: flag(hadBackup),
       COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
@@ -97,12 +100,7 @@ export class BackupRuns implements JobOwner {
       COVEY_SOURCE_NODE: node,
       ...drillAndLogVariables(volume, acceptsGap(job, node, attempt)),
     };
-    // Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
-    // name, a container would remove the live locks of the node and of other containers.
-    // A restore kills a running backup, so the name must stay the same when the copy changes.
-    const hostname = `covey-${volume.uid}${hashOf(`${member} ${storage}`).toString(16)}`;
-    const container = { ...job.container, hostname };
-    return { spec: { ...withEnv(job, env), container }, member };
+    return reading(volume, member, withEnv(job, env));
   }
 
   /**
@@ -152,6 +150,26 @@ export class BackupRuns implements JobOwner {
   }
 }
 
+/** It needs no ready member, because the archive's files describe themselves. */
+function savingLog(volume: Volume, job: JobSpec, member: number): AttemptPlan {
+  return reading(volume, member, {
+    ...running("save-log", withEnv(job, turnVariables(volume))),
+    volumes: job.volumes?.map((mount) => ({ ...mount, snapshot: true })),
+    startWithinMs: patienceMs.request,
+  });
+}
+
+/**
+ * Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
+ * name, a container would remove the live locks of the node and of other containers.
+ * A restore kills a running backup, so the name must stay the same when the copy changes.
+ */
+function reading({ uid, states }: Volume, member: number, job: JobSpec): AttemptPlan {
+  const { node = "", storage = node } = states[member]?.copy ?? {};
+  const hostname = `covey-${uid}${hashOf(`${member} ${storage}`).toString(16)}`;
+  return { spec: { ...job, container: { ...job.container, hostname } }, member };
+}
+
 /**
  * Begins with the source at the index `last`, and goes on after each failure and each long wait. A killed
  * attempt keeps the turn, because it may have left a lock, which another member cannot remove for 30 minutes.
@@ -163,13 +181,14 @@ function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt
   return sources[turn % sources.length] ?? 0;
 }
 
-function drillAndLogVariables(
-  { backup, states }: Volume,
-  mayHaveGap: boolean,
-): Record<string, string> {
+function drillAndLogVariables(volume: Volume, mayHaveGap: boolean): Record<string, string> {
+  const { backup, states } = volume;
   return {
     ...(states[0]?.staged?.drill && { COVEY_NO_PRUNE: "1" }),
-    ...(backup?.pointInTime && { COVEY_LOG: mayHaveGap ? "any" : "whole" }),
+    ...(backup?.pointInTime && {
+      COVEY_LOG: mayHaveGap ? "any" : "whole",
+      ...turnVariables(volume),
+    }),
   };
 }
 

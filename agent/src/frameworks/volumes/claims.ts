@@ -14,6 +14,7 @@ import {
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { LiveTask } from "../../ports/master-access";
 import { explainHome, restoreIdOf, restoreVariable } from "../kit/volume-places";
+import { lastLogBackupOn } from "./log-gaps";
 import { explainMissing } from "./missing";
 import type { Pass, Step } from "./pass";
 import { isInstance } from "./registry";
@@ -68,12 +69,14 @@ async function holdAll(pass: Pass, copy: Copy, order: HoldOrder): Promise<CopyRe
   return { ...first, users: reports.flatMap(({ users = [] }) => users) };
 }
 
-function holdOrder({ volume, member: { claims, fresh, move }, isClosing }: Pass): HoldOrder {
+function holdOrder({ registry, volume, member, isClosing }: Pass): HoldOrder {
+  const { claims, fresh, move, copy } = member;
   const { check, before, after } = volume.backup ?? {};
   return {
     kind: "hold",
     claims,
     hooks: { check, before, after },
+    backedUpBy: lastLogBackupOn(registry, volume, copy?.node),
     volume: volume.formerNames && volume.name,
     uid: volume.states[0]?.restoreId && volume.uid,
     role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
@@ -112,18 +115,22 @@ function mayBeAnywhere(pass: Pass, task: LiveTask): boolean {
 }
 
 function unentitled(pass: Pass, task: LiveTask): string | undefined {
-  const { volume, member, report } = pass;
+  const { member, report } = pass;
   const { spec, status } = task;
   const claim = member.claims.find((one) => one.task === spec.id);
   if (claim) return claim.releasing ? "was released" : undefined;
-  const { restore, seed } = jobsOf(volume.name);
-  const job = spec.labels[taskLabels.job];
-  // These jobs empty the volume first.
-  if ((job === restore || job === seed) && ownerVariable in spec.env && !pass.isRestoring(task))
+  if (emptiesVolume(pass, task) && !pass.isRestoring(task))
     return "is not being restored: use 'covey volumes restore'";
   if (isBeforeRestore(pass, task)) return "was restored";
   const isKnown = report !== undefined || (roams(member) && !reaches(member, task.node));
   return isKnown && status.state !== "TASK_STAGING" ? "is not claimed for this task" : undefined;
+}
+
+function emptiesVolume(pass: Pass, task: LiveTask): boolean {
+  const { restore, seed } = jobsOf(pass.volume.name);
+  const { labels, env } = task.spec;
+  const job = labels[taskLabels.job];
+  return (job === restore || job === seed) && ownerVariable in env && !readsSnapshot(pass, task);
 }
 
 /** An instance that was launched before a restore would take the data for what it was then. */

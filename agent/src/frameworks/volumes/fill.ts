@@ -9,6 +9,7 @@ import {
   withoutCopy,
   withoutStaged,
 } from "../../model/volume/record";
+import { runVariables } from "../../model/volume/run-variables";
 import { jobsOf } from "../../model/volume/volume";
 import { findJob } from "./declaration";
 import { isFlushed } from "./mounts";
@@ -195,16 +196,24 @@ export const backUpRestored: Step = async (pass) => {
   if (!member.owesBackup) return undefined;
   await stopBackupsOfOldCopies(pass);
   if (!registry.isServed(member)) return undefined;
-  const request = { key: member.copy?.id ?? "", args: [], env: {} };
+  const request = { key: backupKeyOf(member), args: [], env: { [runVariables.extra]: "1" } };
   if (volume.backup) await registry.world.jobs.startRun(jobsOf(volume.name).backup, request);
   return { ...member, owesBackup: undefined };
 };
+
+const owedKeyPrefix = "restored";
+
+/** Data that comes back keeps its copy, so the turn names the run. A new volume has none yet. */
+function backupKeyOf({ turn, copy }: Member): string {
+  return `${owedKeyPrefix}${turn ?? copy?.id ?? ""}`;
+}
 
 /** The backup that an earlier restore has started would fail, or store the new data a second time. */
 async function stopBackupsOfOldCopies({ member, registry, volume }: Pass): Promise<void> {
   const job = findJob(registry.world.jobs, jobsOf(volume.name).backup);
   if (!job || job.open === 0) return;
-  const isOld = (run: string): boolean => member.old.some(({ id }) => run.endsWith(`-${id}`));
+  const isOld = (run: string): boolean =>
+    run.includes(`-${owedKeyPrefix}`) && !run.endsWith(backupKeyOf(member));
   await stopRuns(registry, job.spec.name, isOld, "another restore has replaced its data");
 }
 

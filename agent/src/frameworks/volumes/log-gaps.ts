@@ -4,7 +4,11 @@
  */
 import type { JobView } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
+import type { Volume } from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
 import type { ComingAttempt } from "../kit/job-owner";
+import { findJob } from "./declaration";
+import type { Registry } from "./registry";
 
 /** `backup.sh` ends with it before it has stored anything. */
 export const logGapCode = 80;
@@ -22,4 +26,15 @@ export function hasLogGap({ spec, lastEnded }: JobView): boolean {
   const passed = attempts.filter(({ exitCode }) => exitCode === logGapCode);
   const wasLastChance = passed.length > 0 && (attempts.at(-1)?.number ?? 0) > (spec.retries ?? 0);
   return wasLastChance || passed.some(({ node }) => node === attempts.at(-1)?.node);
+}
+
+/** The task that has stored the last backup, if it ran on this node. Until they hear of it, members keep its log. */
+export function lastLogBackupOn(
+  { world }: Registry,
+  { name, backup }: Volume,
+  node: string | undefined,
+): string | undefined {
+  const run = backup?.pointInTime ? findJob(world.jobs, jobsOf(name).backup)?.lastEnded : undefined;
+  const attempt = run?.state === "succeeded" ? run.attempts.at(-1) : undefined;
+  return attempt && attempt.node === node ? attempt.task : undefined;
 }

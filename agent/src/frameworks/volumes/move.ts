@@ -14,8 +14,9 @@ import {
 import type { LiveTask } from "../../ports/master-access";
 import { provenAfterMs } from "../kit/backoff";
 import type { Pass, Step } from "./pass";
-import { isInstance } from "./registry";
+import { isInstance, withMember } from "./registry";
 import { insist } from "./rules";
+import { endedTurn, withMemberSetBack } from "./turns";
 
 /** How long a node may be unavailable, or a step may fail, before the move goes back. */
 const patienceMs = 30_000;
@@ -69,10 +70,13 @@ const phases: Record<Move["phase"], Phase> = {
       pulled.copy?.compared === true || move.snapshot !== undefined,
       "it would switch to a copy that was not compared with its source",
     );
-    return advanced(pass.member, {
-      copy: move.other,
-      move: { ...move, phase: "switched", other: copy },
-    });
+    const { registry, volume, number, member } = pass;
+    const switched = { ...move, phase: "switched", other: copy } as const;
+    if (move.snapshot === undefined) return advanced(member, { copy: move.other, move: switched });
+    const ended = volume.members === 1 ? endedTurn(registry.host, volume) : undefined;
+    const next = advanced(member, { copy: move.other, move: { ...switched, ended } });
+    await pass.store(withMemberSetBack(registry, withMember(volume, number, next), number));
+    return undefined;
   },
   switched(pass, move, copy) {
     const { member, tasks } = pass;
@@ -85,7 +89,7 @@ const phases: Record<Move["phase"], Phase> = {
     const back: Member = {
       ...member,
       copy: move.other,
-      move: { ...move, phase: "copying", other: copy },
+      move: { ...move, phase: "copying", other: copy, ended: undefined },
     };
     return givenUp(back, "its service did not start there");
   },
@@ -120,11 +124,12 @@ function isUnused({ member, report }: Pass): boolean {
  * The source is deleted only if the target has proved equal to it. Otherwise it stays as an old copy:
  * after a restore from a snapshot, and after a switch without a comparison.
  */
-function finished({ member, report }: Pass, { other, snapshot }: Move): Member | undefined {
+function finished({ member, report }: Pass, { other, snapshot, ended }: Move): Member | undefined {
   if (!report) return undefined;
   const isCompared = report.copy?.compared === true || member.copy?.storage !== undefined;
   const isProven = snapshot === undefined && isCompared;
-  return advanced(member, { move: undefined, old: [...member.old, retired(other, isProven)] });
+  const old = [...member.old, { ...retired(other, isProven), ended }];
+  return advanced(member, { move: undefined, old });
 }
 
 export function hasService({ registry, volume, number }: Pass): boolean {

@@ -44,7 +44,7 @@ function oldBackup({ spec, lastBackupMs }: VolumeView): Found {
 }
 
 function logGap({ spec: { name } }: VolumeView): Found {
-  const message = `its last backup is stored, but no member had the whole log since the one before, so no restore reaches the time between them: 'covey volumes backups ${name}' lists the covered periods`;
+  const message = `its last backup is stored, but no member had the whole log since the one before, so no restore reaches a part of the time between them: 'covey volumes backups ${name}' lists the covered periods`;
   return { cause: "log-gap", severity: "warning", message };
 }
 

@@ -7,7 +7,7 @@ import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
 import type { ServiceSpec } from "../../model/service";
 import { memoryLimitOf } from "../../model/task/usual-limits";
-import { checkCommandOf, checkCopyVariable } from "../../model/volume/check-command";
+import { checkCopyVariable, commandIn } from "../../model/volume/check-command";
 import { type Member, runKeyOf, type Staged, type Volume } from "../../model/volume/record";
 import { runVariables } from "../../model/volume/run-variables";
 import { drillDefaults, ownerVariable } from "../../model/volume/volume";
@@ -165,5 +165,5 @@ function commandOf(
   user: User | undefined,
   check: Check,
 ): readonly string[] | undefined {
-  return check === "own" ? backup?.drill?.command : user && checkCommandOf(user);
+  return check === "own" ? backup?.drill?.command : user && commandIn(checkCopyVariable, user);
 }

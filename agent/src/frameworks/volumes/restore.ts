@@ -22,6 +22,7 @@ import { explainNode } from "../kit/constraints";
 import type { DiskAccount } from "./disk-account";
 import { type Registry, withMember } from "./registry";
 import { hasData } from "./rules";
+import { endedTurn, newTurn } from "./turns";
 
 type Source = Pick<Restore, "backup" | "time">;
 
@@ -93,7 +94,7 @@ export function withOldCopies(registry: Registry, volume: Volume, named: OldCopy
     return copy ? broughtBack(member, copy) : {};
   };
   const restoreId = named.restoreId ?? volume.states[0]?.restoreId ?? "";
-  const next = changed(registry, volume, {}, restoreId);
+  const next = changed(registry, volume, { formerTurn: named.ended }, restoreId);
   const states = next.states.map((member) => ({ ...member, ...back(member) }));
   // An empty member 0 has nothing that the others could copy.
   const leads = states.some(({ fresh }) => fresh) && !states[0]?.fresh && volume.members > 1;
@@ -114,7 +115,12 @@ function changed(
   first: Partial<Member>,
   restoreId: string,
 ): Volume {
-  const leader = { ...first, restoreId: restoreId || undefined, leads: volume.members > 1 };
+  const leader = {
+    ...newTurn(registry.host, volume),
+    ...first,
+    restoreId: restoreId || undefined,
+    leads: volume.members > 1,
+  };
   return {
     ...volume,
     states: emptied(registry, volume).map((one, number) => (number ? one : { ...one, ...leader })),
@@ -122,7 +128,8 @@ function changed(
 }
 
 /** The members without their copies, which become one group of old copies. */
-export function emptied({ host }: Registry, { states }: Volume): Member[] {
+export function emptied({ host }: Registry, volume: Volume): Member[] {
+  const { states } = volume;
   const group = states.length > 1 ? host.random.hex(4) : undefined;
   const restoreId = states[0]?.restoreId ?? "";
   return states.map((member) => {
@@ -130,7 +137,7 @@ export function emptied({ host }: Registry, { states }: Volume): Member[] {
     const old = rest.old.map((one) => ({
       ...one,
       restoreId: one.restoreId ?? restoreId,
-      ...(one.id === member.copy?.id && { group }),
+      ...(one.id === member.copy?.id && { group, ended: endedTurn(host, volume) }),
     }));
     return advanced(rest, { old, fresh: true, restore: undefined });
   });

@@ -15,6 +15,7 @@ import { ControlError } from "../../ports/control";
 import { explainNode } from "../kit/constraints";
 import type { Pass } from "./pass";
 import type { Registry } from "./registry";
+import { inNewTurn, newTurn } from "./turns";
 
 export type Found = LocalCopy & { readonly node: string; readonly mounts?: readonly NodeMount[] };
 
@@ -103,7 +104,7 @@ export async function foundRecord(
         .map((one) => retired(copyOf(one), false, one.claims)),
     };
   });
-  return { ...volume, states };
+  return inNewTurn(registry.host, { ...volume, states });
 }
 
 function firstMember(registry: Registry, volume: Volume, adoptable: readonly string[]): Member {
@@ -157,7 +158,8 @@ export async function newerOnNodes({
   const copy =
     member.copy?.id === found.id ? { ...member.copy, ...mountsOfBoth(member.copy, found) } : found;
   const epoch = Math.max(...own.map((one) => one.epoch)) + 1;
-  return { epoch, copy, claims: newer.claims, old, restoreId: member.restoreId };
+  const turn = number === 0 && newTurn(registry.host, volume);
+  return { epoch, copy, claims: newer.claims, old, restoreId: member.restoreId, ...turn };
 }
 
 /** A stored mount that no node has named may still write, so it stays until it is locked out. */

@@ -94,10 +94,18 @@ function viewMember(seen: Seen): VolumeMemberView {
 }
 
 function oldCopiesOf({ old, move }: Member): VolumeMemberView["oldCopies"] {
-  const source = move && isSwitched(move) ? [retired(move.other, false)] : [];
+  const source =
+    move && isSwitched(move) ? [{ ...retired(move.other, false), ended: move.ended }] : [];
   return [...old, ...source]
     .filter(({ discard }) => !discard)
-    .map(({ id, node, storage, foreign, doomed }) => ({ id, node, storage, foreign, doomed }));
+    .map(({ id, node, storage, foreign, doomed, ended }) => ({
+      id,
+      node,
+      storage,
+      foreign,
+      doomed,
+      replacedMs: ended?.endMs,
+    }));
 }
 
 function usageOf({ member: { copy }, memory }: Seen): Pick<VolumeMemberView, "usedMiB" | "full"> {

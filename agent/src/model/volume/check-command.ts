@@ -4,19 +4,25 @@
  */
 export const checkCopyVariable = "COVEY_CHECK_COPY";
 
+/** As above: a command that tells the program that a backup of its volume is stored. */
+export const afterBackupVariable = "COVEY_AFTER_BACKUP";
+
+/** For that command and a backup's `check`: names the backup's attempt. */
+export const backupVariable = "COVEY_BACKUP";
+
 interface User {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** undefined: the service brings no check. Throws Error if its variable is no list of words. */
-export function checkCommandOf({ name, env }: User): string[] | undefined {
-  const text = env[checkCopyVariable];
+/** undefined: the service brings no such command. Throws Error if its variable is no list of words. */
+export function commandIn(variable: string, { name, env }: User): string[] | undefined {
+  const text = env[variable];
   if (text === undefined) return undefined;
   const words = parsed(text);
   if (Array.isArray(words) && words.every((word) => typeof word === "string")) return words;
   throw new Error(
-    `${checkCopyVariable} of '${name}' is no JSON list of words: write it as ["sh", "/check.sh"]`,
+    `${variable} of '${name}' is no JSON list of words: write it as ["sh", "/check.sh"]`,
   );
 }
 

@@ -98,6 +98,8 @@ export interface HoldOrder {
   readonly claims: readonly Claim[];
   readonly readOnly?: boolean;
   readonly hooks?: Hooks;
+  /** With `pointInTime`: this task has stored the last backup, and has read it from this copy. */
+  readonly backedUpBy?: string | undefined;
   readonly client?: string | undefined;
   /** Unmount it as soon as the tasks in `claims` have ended. */
   readonly close?: boolean;

@@ -62,6 +62,12 @@ export const claimFields = {
  */
 const movePhases = ["copying", "copied", "stopping", "finishing", "switched", "started"] as const;
 
+/** A turn of a volume's data that a restore has ended. */
+const endedTurn = object({
+  optional: true,
+  fields: { turn: text({ default: "" }), /** Calendar time. */ endMs: count },
+});
+
 const moveFields = {
   phase: choice({ words: movePhases }),
   /** Volumes of one task move together, in one group. */
@@ -70,6 +76,8 @@ const moveFields = {
   other: object({ fields: copyFields }),
   /** The target gets this snapshot in place of the present data. */
   snapshot: text({ optional: true }),
+  /** The turn of `other`, if the snapshot has begun a new one. */
+  ended: endedTurn,
 } as const;
 
 const oldFields = {
@@ -83,6 +91,8 @@ const oldFields = {
   group: text({ optional: true }),
   /** The volume's `restoreId` while this copy was in use, if it has changed since. Empty: it had none. */
   restoreId: text({ optional: true }),
+  /** The turn in which the volume had this data. */
+  ended: endedTurn,
   /** A node brought it along after the volume had started with other data. */
   foreign: flag({ optional: true, unless: false }),
   /** It is discarded after the volume's `deleteAfterMs`. */
@@ -147,11 +157,18 @@ const memberFields = {
   staged: object({ optional: true, fields: stagedFields }),
   /** Member 0: names the last restore of the volume's present data. Instances see it. */
   restoreId: text({ optional: true }),
+  /**
+   * Member 0: names the time since the volume's data was last replaced. Unlike `restoreId`, it never
+   * comes back. A replay of the log stays within one turn, so it gives the data that was in use then.
+   */
+  turn: text({ optional: true }),
+  /** Member 0: the last turn of the present data, if that has come back as an old copy. */
+  formerTurn: endedTurn,
   /** Member 0: the last restore or drill that has worked. */
   restored: object({ optional: true, fields: restoredFields }),
   /** Member 0. */
   drills: object({ optional: true, fields: drillsFields }),
-  /** Member 0: restored data begins a new log, which no restore reaches before its first backup. */
+  /** Member 0: a turn has begun, which no restore reaches before its first backup. */
   owesBackup: flag({ optional: true, unless: false }),
   /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
   leads: flag({ optional: true, unless: false }),
@@ -270,7 +287,7 @@ export function withoutMove(member: Member): Member {
   if (!move) return member;
   return advanced(member, {
     move: undefined,
-    old: [...old, retired(move.other, !isSwitched(move))],
+    old: [...old, { ...retired(move.other, !isSwitched(move)), ended: move.ended }],
   });
 }
 

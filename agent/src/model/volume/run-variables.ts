@@ -2,6 +2,10 @@
 export const runVariables = {
   /** The job that restores only lists the backups. */
   list: "COVEY_LIST_BACKUPS",
+  /** The job that restores only stores the log of the member with this number. */
+  saveLog: "COVEY_SAVE_LOG",
+  /** A restore asks for this backup, so it prunes nothing and takes no other backup's place. */
+  extra: "COVEY_EXTRA",
   /** The job that backs up accepts a new repository and an empty volume. */
   force: "COVEY_FORCE",
   /** The restored copy is discarded after its checks. */

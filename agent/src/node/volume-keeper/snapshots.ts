@@ -1,13 +1,15 @@
 import { Semaphore } from "../../model/semaphore";
+import { afterBackupVariable, backupVariable, commandIn } from "../../model/volume/check-command";
 import { mountOf } from "../../model/volume/mount";
 import type { LocalCopy } from "../../model/volume/order";
 import type { Hooks } from "../../model/volume/volume";
-import type { FoundContainer } from "../../ports/containers";
+import type { ExecEnv, FoundContainer } from "../../ports/containers";
 import { driverFor } from "../../ports/volumes";
 import type { LocalCopies, VolumeWorld } from "./local-copies";
 
 const hour = { ms: 3_600_000, words: "an hour" };
-const hookLimits = { check: { ms: 60_000, words: "a minute" }, before: hour, after: hour };
+const minute = { ms: 60_000, words: "a minute" };
+const hookLimits = { check: minute, before: hour, after: hour };
 
 /** The name of the snapshot that a task reads. */
 export function snapshotFor(task: string): string {
@@ -22,6 +24,8 @@ export class Snapshots {
     { readonly turn: Semaphore; readonly names: Set<string> }
   >();
   private readonly undisturbed = new Set<string>();
+  /** By copy, the last backup of which its program has heard. */
+  private readonly told = new Map<string, string>();
 
   constructor(
     private readonly world: VolumeWorld,
@@ -46,9 +50,34 @@ export class Snapshots {
   /** The second check notices a member that lost its data while the files were copied. */
   async takeChecked(copy: LocalCopy, name: string): Promise<void> {
     const [writer] = await this.writers(copy);
-    await this.hook(copy, "check", writer);
+    const env = { [backupVariable]: name };
+    await this.hook(copy, "check", writer, env);
     await this.take(copy, name);
-    await this.hook(copy, "check", writer);
+    await this.hook(copy, "check", writer, env);
+  }
+
+  /** The copy's program may be down, so none of its commands runs. */
+  takeBare(copy: LocalCopy, name: string): Promise<void> {
+    return this.take({ ...copy, hooks: {} }, name);
+  }
+
+  /** Tells the copy's program once that this task has stored a backup. The next order repeats a failed try. */
+  tellStored(copy: LocalCopy, task: string): void {
+    if (this.told.get(copy.id) === task) return;
+    this.told.set(copy.id, task);
+    void this.runAfterBackup(copy, snapshotFor(task))
+      .catch(() => false)
+      .then((isDone) => isDone || this.told.delete(copy.id));
+  }
+
+  private async runAfterBackup(copy: LocalCopy, name: string): Promise<boolean> {
+    const [writer] = await this.writers(copy);
+    if (!writer) return false;
+    const command = commandIn(afterBackupVariable, { name: writer.spec.id, env: writer.spec.env });
+    if (!command) return true;
+    const env = { [backupVariable]: name };
+    const { exitCode } = await this.world.containers.exec(writer.id, command, minute.ms, env);
+    return exitCode === 0;
   }
 
   /** Resumes containers that stayed paused because the engine did not answer. */
@@ -90,13 +119,19 @@ export class Snapshots {
     { hooks }: LocalCopy,
     when: keyof Hooks,
     writer?: FoundContainer,
+    env?: ExecEnv,
   ): Promise<void> {
     const command = hooks[when];
     if (!command) return;
     // Otherwise yesterday's dump would pass for today's backup.
     if (!writer) throw new Error(`no task uses the volume, so the command '${when}' cannot run`);
     const limit = hookLimits[when];
-    const { exitCode, output } = await this.world.containers.exec(writer.id, command, limit.ms);
+    const { exitCode, output } = await this.world.containers.exec(
+      writer.id,
+      command,
+      limit.ms,
+      env,
+    );
     if (exitCode === 0) return;
     const end =
       exitCode === undefined

@@ -34,8 +34,7 @@ export class TaskMounts implements TaskVolumes {
       while (!(copy = this.claimed(task, volume)))
         if (await Promise.race([over, this.copies.nextClaims()])) return;
       if (!snapshot) continue;
-      const take = task.labels[taskLabels.job] === jobsOf(volume).backup ? "takeChecked" : "take";
-      await refusing(volume, this.snapshots[take](copy, snapshotFor(task.id)));
+      await refusing(volume, this.snapshots[takingOf(task, volume)](copy, snapshotFor(task.id)));
     }
   }
 
@@ -65,6 +64,12 @@ export class TaskMounts implements TaskVolumes {
   private claimed({ id }: TaskSpec, name: string): LocalCopy | undefined {
     return this.copies.claimedBy(id).find(({ volume }) => volume === name);
   }
+}
+
+function takingOf({ labels }: TaskSpec, volume: string): "take" | "takeChecked" | "takeBare" {
+  const { backup, restore } = jobsOf(volume);
+  const job = labels[taskLabels.job];
+  return job === backup ? "takeChecked" : job === restore ? "takeBare" : "take";
 }
 
 export function partOf(task: string, mount: VolumeMount): VolumePart | undefined {

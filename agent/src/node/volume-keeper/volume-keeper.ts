@@ -86,6 +86,7 @@ export class VolumeKeeper {
     const driver = driverFor(this.world.driver, copy);
     this.copies.confirm(copy.id);
     await this.snapshots.resumeForgotten(copy);
+    if (order.backedUpBy !== undefined) this.snapshots.tellStored(copy, order.backedUpBy);
     const users = await this.usersOf(copy);
     if (!order.close) {
       const [usedMiB, shortage] = [await driver.usedMiB(copy), await driver.shortage(copy)];

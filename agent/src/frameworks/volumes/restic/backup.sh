@@ -8,39 +8,16 @@
 # COVEY_SOURCE_MEMBER, COVEY_SOURCE_NODE: where the files come from.
 # COVEY_LOG: the volume archives a log. "whole": the archive must continue the last backup's. "any": it need not.
 # COVEY_NO_PRUNE: a drill reads the repository, so the next run forgets the old backups.
-: "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}" "${COVEY_LOG:=}" "${COVEY_NO_PRUNE:=}"
+# COVEY_EXTRA: a restore has asked for this backup, so it forgets none and does not count for KEEP.
+: "${COVEY_EXTRA:=}" "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}" "${COVEY_LOG:=}" "${COVEY_NO_PRUNE:=}"
 # The snapshot was taken before this container started.
 snapshot_by=$(($(date +%s) + 1))
 force="'${COVEY_FORCE_COMMAND:-covey volumes backup $VOLUME --force}'"
 
-# Runs restic, and waits while the repository is locked. Restic calls a lock stale if its process on
-# this host has ended, or after 30 minutes; the three attempts of a run wait longer than that.
-# --retry-lock would not remove a lock that becomes stale meanwhile.
-locking() {
-  deadline=$(($(date +%s) + ${COVEY_LOCK_SECONDS:-660}))
-  pause=0
-  while :; do
-    rm -f /tmp/done
-    { { restic "$@" 2>&1 >&3 && : >/tmp/done; } | tee /tmp/errors >&2; } 3>&1
-    if [ -f /tmp/done ]; then return 0; fi
-    if ! grep -q 'repository is already locked' /tmp/errors; then return 1; fi
-    if [ "$pause" -gt 0 ] && [ "$(date +%s)" -ge "$deadline" ]; then
-      fail 73 "Another process holds a lock on the repository. If none runs, use 'restic unlock --remove-all'."
-    fi
-    sleep "$pause"
-    pause=$((pause < 30 ? pause * 2 + 1 : 30))
-    restic unlock >&2 || true
-  done
-}
+. ./upload.sh
 
 expects_backups() {
   [ -n "$COVEY_HAD_BACKUP" ] && [ -z "$COVEY_FORCE" ]
-}
-
-# Prints the backups of this data, newest first. Their numbers order them, because clocks jump.
-backups_of() {
-  awk -v data="$1" '$4 == data { rows[++count] = $0 } END { while (count) print rows[count--] }' \
-    /tmp/backups | sort -s -k 5,5nr
 }
 
 if ! opens; then
@@ -83,15 +60,15 @@ fi
 
 lacks_log() {
   if [ "$COVEY_LOG" = whole ]; then fail 80 "$1 Another member may have the whole log."; fi
-  echo "$1 No restore reaches the time since the last backup."
+  echo "$1 No restore reaches the time of the missing log."
 }
 
-# docs/systems/own-system.md describes the manifest.
 log=
-if [ -n "$COVEY_LOG" ] && grep -Eqsx '[0-9a-z-]+ [0-9]+ [0-9]+ [0-9]+(\.[0-9]+)?' /data/archive/manifest; then
-  read -r line first last until </data/archive/manifest || true
-  log=,log-${snapshot_by}_${line}_${first}_${last}_$until
-  reached=$(awk -v line="$line" 'split($11, part, "_") && part[2] == line { print part[4]; exit }' /tmp/own)
+stretch=${COVEY_LOG:+$(stretch_in manifest "${COVEY_TURN:-}")}
+if [ -n "$stretch" ]; then
+  log=,log-${snapshot_by}_$stretch
+  first=$(echo "$stretch" | cut -d _ -f 2)
+  reached=$(awk -v line="${stretch%%_*}" 'split($11, part, "_") && part[2] == line { print part[4]; exit }' /tmp/own)
   if [ -n "$reached" ] && [ "$first" -gt $((reached + 1)) ]; then
     lacks_log "The archive begins with segment $first, but that of the last backup ends with $reached."
   fi
@@ -99,24 +76,16 @@ elif [ -n "$COVEY_LOG" ]; then
   lacks_log "The archive has no manifest."
 fi
 
-# A master of Covey 0.2.0 gives no identity. Such a run forgets nothing.
-identity=${COVEY_DATA:+,data-$COVEY_DATA}
-run="run-$COVEY_RUN-$COVEY_ATTEMPT$identity"
-locking backup --host "$VOLUME" --tag "unverified,$run" --force /data
-
-# Restic checks each blob against its hash. Tar is faster than zip, but refuses some extended attributes.
-read_back() {
-  locking dump --no-cache --archive "$1" --host "$VOLUME" --tag "$run" latest /data >/dev/null
-}
-read_back tar || { echo "Reading the backup again, as a zip archive." && read_back zip; }
 source="member-${COVEY_SOURCE_MEMBER:-0},node-${COVEY_SOURCE_NODE:-}"
-locking tag --host "$VOLUME" --tag "$run" \
-  --set "verified$identity,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$anew$log"
+more=$anew$log${COVEY_LOG:+$(tails_tag)}${COVEY_EXTRA:+,extra}
+upload /data "verified,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$more"
 
-# An empty backup never takes the place of one with files.
-awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) '$6 == 0 || room-- <= 0 { print $1 }' /tmp/own |
-  cat - /tmp/unverified >/tmp/spent
-if [ -s /tmp/spent ] && [ -z "$COVEY_NO_PRUNE" ]; then
+# An empty backup never takes the place of one with files. Those of a restore take no place either, and go
+# when all older backups go.
+backups_of "$COVEY_DATA" /tmp/rows |
+  awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) \
+    '$6 == 0 || room <= 0 { print $1; next } $13 == "-" { room-- }' | cat - /tmp/unverified >/tmp/spent
+if [ -s /tmp/spent ] && [ -z "$COVEY_NO_PRUNE$COVEY_EXTRA" ]; then
   # shellcheck disable=SC2046 # Each id is one argument.
   locking forget --quiet --prune $(cat /tmp/spent)
 fi

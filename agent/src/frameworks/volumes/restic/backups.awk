@@ -14,7 +14,9 @@ function tag(name) { return after(tags, "\"" name "-", "\"") }
     id = after(one, "\"short_id\":\"", "\"")
     data[i] = tag("data")
     if (data[i] == own && index(tags, "\"unverified\"")) print id >"/tmp/unverified"
-    if (!index(tags, "\"verified\"")) continue
+    # Releases before 0.6.0 would take a verified log for a backup of the whole volume.
+    kind = index(tags, "\"only-log\"") ? "log" : index(tags, "\"extra\"") ? "extra" : "-"
+    if (!index(tags, "\"verified\"") && kind != "log") continue
     volume = after(one, "\"hostname\":\"", "\"")
     named[i] = index(names, " " volume " ")
     if (data[i] != "-" && (named[i] || data[i] == own)) related[data[i]] = 1
@@ -26,7 +28,8 @@ function tag(name) { return after(tags, "\"" name "-", "\"") }
     }
     number = data[i] == "-" ? "-" : tag("number")
     row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " number \
-      " " files " " bytes " " tag("member") " " tag("node") " " tag("anew") " " tag("log")
+      " " files " " bytes " " tag("member") " " tag("node") " " tag("anew") " " tag("log") \
+      " " tag("tails") " " kind
   }
 }
 END { for (i = 2; i <= count; i++) if (named[i] || (i in row && data[i] in related)) print row[i] }

@@ -40,15 +40,15 @@ opens() {
 }
 
 # Writes the volume's backups to /tmp/backups, oldest first, and this data's unverified ones to
-# /tmp/unverified. A backup belongs to the volume if it has one of its names, or the same data as a
+# /tmp/unverified. /tmp/rows also has those that hold only a log. A backup belongs to the volume if it has one of its names, or the same data as a
 # backup that has. Columns, with "-" for unknown:
-#   1 id, 2 time, 3 volume, 4 data, 5 number, 6 files, 7 bytes, 8 member, 9 node, 10 anew, and 11 to 13 as
-#   replays.awk describes them
+#   1 id, 2 time, 3 volume, 4 data, 5 number, 6 files, 7 bytes, 8 member, 9 node, 10 anew,
+#   13 "extra" or "log" if a restore has asked for it, and the others up to 15 as replays.awk describes them
 read_backups() {
   restic snapshots --no-lock --json >/tmp/snapshots
   : >/tmp/unverified
   awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" "$(cat ./backups.awk)" /tmp/snapshots >/tmp/rows
-  awk "$(cat ./replays.awk)" /tmp/rows >/tmp/backups
+  awk "$(cat ./replays.awk)" /tmp/rows | awk '$13 != "log"' >/tmp/backups
 }
 
 # Prints the files and bytes of the backup with this id.
@@ -69,7 +69,7 @@ with_sizes() {
 show() {
   awk '{
     split($11, archive, "_")
-    replays = $12 == "-" ? "" : " replays=" archive[1] ".." $12
+    replays = $14 == "-" ? "" : " replays=" archive[1] ".." $14
     print "backup " $1 " time=" $2 " volume=" $3 " data=" $4 " files=" $6 " bytes=" $7 " member=" $8 " node=" $9 replays
   }'
 }

@@ -1,27 +1,42 @@
-# Adds two columns to the rows of backups: 12 the time up to which a restore can replay the log on top of
-# this backup, and 13 its sequel, the next backup whose archive continues that log.
+# Adds two columns to the rows of backups: 14 the time up to which a restore can replay the log on top of
+# this backup, and 15 the first step of that replay, as ID_STRETCH.
 #
-# Column 11 is FROM_LINE_FIRST_LAST_UNTIL. The backup has the data as of FROM at the latest. Its archive has
-# all segments from FIRST to LAST of the log with the name LINE, and LAST has a commit at the time UNTIL.
+# A STRETCH is LINE_FIRST_LAST_UNTIL. The backup's archive has all segments from FIRST to LAST of the log with
+# the name LINE, and they hold all that happened before the time UNTIL.
+# Column 11 is FROM_STRETCH. The backup has the data as of FROM at the latest, and its log ends with LAST.
+# Column 12 has further stretches, joined by "+". The log breaks off after such a tail, so a replay ends there.
 {
   row[NR] = $0
   id[NR] = $1
-  if (split($11, part, "_") != 5) next
-  line[NR] = $4 "/" part[2]
-  first[NR] = part[3] + 0
-  last[NR] = part[4] + 0
-  until[NR] = part[5]
+  data[NR] = $4
+  tails[NR] = $12
+  if ($11 != "-") own[NR] = substr($11, index($11, "_") + 1)
 }
-function continues(later, base) {
-  return later in line && line[later] == line[base] && first[later] <= last[base] + 1 && last[later] > last[base]
+function until(stretch, parts) {
+  split(stretch, parts, "_")
+  return parts[4]
+}
+function continues(stretch, later, base, new, old) {
+  split(stretch, new, "_")
+  split(own[base], old, "_")
+  return data[later] == data[base] && new[1] == old[1] && new[2] <= old[3] + 1 && new[3] + 0 > old[3] + 0
+}
+function offer(base, later, stretch, time) {
+  if (time + 0 <= (base in reach ? reach[base] : until(own[base])) + 0) return
+  reach[base] = time
+  step[base] = id[later] "_" stretch
 }
 END {
   for (base = NR; base > 0; base--) {
-    if (!(base in line)) continue
-    for (later = base + 1; later <= NR && !continues(later, base); later++) {}
-    if (later > NR) continue
-    sequel[base] = id[later]
-    reach[base] = later in reach ? reach[later] : until[later]
+    if (!(base in own)) continue
+    for (later = base + 1; later <= NR; later++) {
+      if (later in own && continues(own[later], later, base)) {
+        offer(base, later, own[later], later in reach ? reach[later] : until(own[later]))
+        break
+      }
+      for (count = split(tails[later], tail, "+"); count > 0; count--)
+        if (continues(tail[count], later, base)) offer(base, later, tail[count], until(tail[count]))
+    }
   }
-  for (base = 1; base <= NR; base++) print row[base], (base in sequel ? reach[base] " " sequel[base] : "- -")
+  for (base = 1; base <= NR; base++) print row[base], (base in step ? reach[base] " " step[base] : "- -")
 }

@@ -13,7 +13,7 @@ if [ -n "$COVEY_RESTORE_TIME" ]; then
   read_backups
   chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" "$(cat ./at-time.awk)" /tmp/backups)
   if [ -z "$chain" ]; then
-    awk '$12 != "-" && !seen[$12]++ { printf "%.0f %.0f\n", $11, int($12) }' /tmp/backups |
+    awk '$14 != "-" && !seen[$14]++ { printf "%.0f %.0f\n", $11, int($14) }' /tmp/backups |
       while read -r from until; do
         echo "The backups cover $(date -u -d "@$from" +%FT%TZ) to $(date -u -d "@$until" +%FT%TZ)."
       done
@@ -35,7 +35,8 @@ elif [ "$BACKUP" = latest ]; then
   fi
 else
   backup=$BACKUP
-  restic cat snapshot --no-lock "$backup" >/dev/null || fail 74 "The repository has no backup $backup."
+  found=$(restic cat snapshot --no-lock "$backup") || fail 74 "The repository has no backup $backup."
+  case $found in *'"only-log"'*) fail 75 "Backup $backup has only a log." ;; esac
   size=$(measure "$backup")
   if [ "${size% *}" = 0 ]; then fail 75 "Backup $backup is empty."; fi
 fi
@@ -51,13 +52,24 @@ case $options in *--exclude-xattr*) set -- "$@" --exclude-xattr security.selinux
 
 find /data -mindepth 1 -maxdepth 1 -exec rm -rf {} +
 restic restore --no-lock --verify --target / "$@" "$backup"
+notes=.covey-restore-notes
+: >/tmp/notes
+# A link could lead to this job's secrets.
+take_notes() { if [ -f "$1/$notes" ] && [ ! -L "$1/$notes" ]; then cat "$1/$notes" >>/tmp/notes; fi; }
+take_notes /data
 number=0
 if [ -n "$sequels" ]; then rm -rf /data/archive /data/replay; fi
 for sequel in $sequels; do
   number=$((number + 1))
-  restic restore --no-lock --verify --target /data/replay/next --include /data/archive "$@" "$sequel"
+  restic restore --no-lock --verify --target /data/replay/next --include /data/archive --include "/data/$notes" \
+    "$@" "${sequel%%_*}"
+  take_notes /data/replay/next/data
   mv /data/replay/next/data/archive "/data/replay/$number"
+  # The replay may need another stretch than the one that ends with that backup.
+  rm -f "/data/replay/$number/manifest"
+  echo "${sequel#*_}" | tr _ ' ' >"/data/replay/$number/manifest"
   rm -rf /data/replay/next
 done
 sync -f /data
-echo "Restored backup $backup${sequels:+, and the archives of $sequels}."
+sort -u /tmp/notes | sed "s/^/note: /;20q"
+echo "Restored backup $backup${sequels:+, and the archives of $number later ones}."
