@@ -16,6 +16,7 @@ describeWith("Python", pythonProbe, "the program of PostgreSQL's members", () =>
         "stop",
         "check_copy",
         "mark",
+        "unlogged",
         "archive_test",
         "data_test",
         "early_stop_test",

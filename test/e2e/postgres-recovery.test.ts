@@ -3,6 +3,7 @@ import {
   existsSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   truncateSync,
   writeFileSync,
@@ -178,6 +179,23 @@ describe.each(isFull ? images : images.slice(0, 1))("%s", (_name, ensureImage) =
     expectFailed(await copies.drill(), /does not start from the backup \(.*(pg_xact|transaction)/);
   });
 
+  it("fails a drill for a table whose file is cut short or gone, and names unlogged tables", async () => {
+    const tables = ["create table wide as select generate_series(1, 20000)", "vacuum wide"];
+    await db.sql(1, ...tables, "create unlogged table cache ()");
+    const file = `${copies.copy}/postgres/${await db.sql(1, "select pg_relation_filepath('wide')")}`;
+    await copies.backUp(1, "wide");
+    await copies.restore("wide");
+    expect(readFileSync(`${copies.copy}/.covey-restore-notes`, "utf8")).toMatch(
+      /unlogged tables of database 'postgres': cache\n$/,
+    );
+    expectPassed(await copies.drill());
+    truncateSync(file);
+    expectFailed(await copies.drill(), /'wide' of database 'postgres' has 0 of the \d+ pages/);
+    rmSync(file);
+    expectFailed(await copies.drill(), /lacks the file of 'wide'/);
+    await db.sql(1, "drop table wide, cache");
+  });
+
   it("judges a drill's query by its first value, and commits nothing of it", async () => {
     await copies.restore("promoted");
     expectFailed(await copies.query("delete from rows; select * from rows"), /gives no row/);
@@ -226,6 +244,39 @@ describe.each(isFull ? images : images.slice(0, 1))("%s", (_name, ensureImage) =
     await copies.restore("dropped", "spread");
     expectPassed(await copies.replay(time));
     expectPassed(await copies.query("table kept"));
+  });
+
+  it("keeps the time before a transaction whose log overflows the archive, for every member", async () => {
+    await db.stop(1);
+    await db.start(1, { ...definition, env: { ...definition.env, ARCHIVE_MIB: "4" } });
+    await db.ready(1);
+    await copies.backUp(0, "stored");
+    await copies.confirm(0, "stored");
+    const stored = readFileSync(`${copies.backup("stored")}/archive/manifest`, "utf8");
+    await waitToPass("the replica to hear of the backup", patience, () => {
+      expect(readFileSync(`${db.volume(1)}/archive/stored`, "utf8")).toBe(stored);
+    });
+    const time = await db.sql(0, "create table spared as select 1", clock);
+    // The transaction goes on when the archiver has caught up, as a real one takes its time for a segment.
+    const segment = `create table if not exists noise (id uuid);
+      insert into noise select gen_random_uuid() from generate_series(1, 25000); select pg_switch_wal();
+      do $$ begin while exists (select from pg_ls_archive_statusdir() where name like '%.ready')
+        loop perform pg_sleep(0.05); end loop; end $$`;
+    await db.sql(0, "begin", "drop table spared", ...Array<string>(9).fill(segment), "commit");
+    await copies.backUp(1, "overflown by a mistake");
+    expect(manifestOf("overflown by a mistake").first).toBeGreaterThan(
+      manifestOf("stored").last + 1,
+    );
+    await copies.restore("stored", "overflown by a mistake");
+    const archive = `${copies.copy}/replay/1`;
+    const [, first, , until] = readFileSync(`${archive}/tail`, "utf8").split(" ").map(Number);
+    expect([first, Date.parse(time) < Number(until) * 1000]).toEqual([
+      manifestOf("stored").last + 1,
+      true,
+    ]);
+    renameSync(`${archive}/tail`, `${archive}/manifest`);
+    expectPassed(await copies.replay(time));
+    expectPassed(await copies.query("table spared"));
   });
 
   it("drops the oldest segments of a full archive, and the whole archive without pointInTime", async () => {

@@ -67,6 +67,12 @@ export interface MemberDefinition
    * @default only restic checks the files
    */
   readonly checkCopy?: readonly string[];
+  /**
+   * With `backup.pointInTime`: runs in a member when a backup of it is stored. It sees the same
+   * `COVEY_BACKUP` as that backup's `check`.
+   * @default none
+   */
+  readonly afterBackup?: readonly string[];
   /** These are deployed before the members, and destroyed after them. @default none */
   readonly after?: readonly (MemberSet | Service)[];
   /** Time from the signal TERM, which asks a member to end, to KILL. @default 60000 */
@@ -163,7 +169,7 @@ export class MemberSet {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
     const { passwords: _passwords, after: _after, formerImages, ...withOwn } = more;
-    const { chosenPorts, checkCopy, ...service } = withOwn;
+    const { chosenPorts, checkCopy, afterBackup, ...service } = withOwn;
     return {
       killGraceMs: 60_000,
       ...service,
@@ -172,7 +178,7 @@ export class MemberSet {
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
       network: "host",
-      ...((chosenPorts ?? checkCopy) && {
+      ...((chosenPorts ?? checkCopy ?? afterBackup) && {
         env: { ...service.env, ...variablesForAgents(this.title, definition) },
       }),
       secrets: { ...service.secrets, ...this.#passwords },
@@ -227,12 +233,13 @@ function withRename(title: string, props: MemberProps, all: MemberDefinition): M
 
 function variablesForAgents(
   title: string,
-  { chosenPorts, checkCopy }: MemberDefinition,
+  { chosenPorts, checkCopy, afterBackup }: MemberDefinition,
 ): Record<string, string> {
   const ports = chosenPorts?.map((one) => choiceOf(title, one));
   return {
     ...(ports && { COVEY_CHOSEN_PORTS: ports.join() }),
     ...(checkCopy && { COVEY_CHECK_COPY: JSON.stringify(checkCopy) }),
+    ...(afterBackup && { COVEY_AFTER_BACKUP: JSON.stringify(afterBackup) }),
   };
 }
 

@@ -238,10 +238,11 @@ describe("with one member", () => {
   });
 
   it("warns of an archive that has overflowed, and refuses the times in its gap", async () => {
-    const time = await timeBetweenRows();
+    await timeBetweenRows();
     await site.sql("select pg_switch_wal()");
     const noise = "select string_agg(gen_random_uuid()::text, '') from generate_series(1, 2000000)";
     await site.sql(`select pg_logical_emit_message(false, 'noise', (${noise}))`);
+    const time = await timeBetweenRows();
     await backUp();
     await expectProblem("log-gap", true);
     await expectUntouched(() =>

@@ -32,8 +32,15 @@ export class PostgresCopies {
   }
 
   async backUp(member: number, name: string): Promise<void> {
-    await this.db.exec(member, ...this.definition.check);
+    await this.db.exec(member, "env", `COVEY_BACKUP=${name}`, ...this.definition.check);
     await this.snapshot(member, name);
+    await this.db.exec(member, "env", `COVEY_BACKUP=${name}`, ...this.definition.check);
+  }
+
+  /** Tells the member that this backup is stored, as its agent does. */
+  async confirm(member: number, name: string): Promise<void> {
+    const command = JSON.parse(this.definition.env["COVEY_AFTER_BACKUP"] ?? "[]") as string[];
+    await this.db.exec(member, "env", `COVEY_BACKUP=${name}`, ...command);
   }
 
   async snapshot(member: number, name: string): Promise<void> {

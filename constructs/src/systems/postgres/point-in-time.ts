@@ -23,7 +23,10 @@ export interface PostgresBackup extends Backup {
 }
 
 export interface PointInTime {
-  /** The most that each member's archive takes of its volume. @default a tenth of the volume */
+  /**
+   * The most that each member's archive takes of its volume.
+   * @default a tenth of the volume, but at least 128 MiB or else a quarter
+   */
   readonly archive?: Size;
 }
 

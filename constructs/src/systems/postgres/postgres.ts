@@ -154,6 +154,7 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
     program: join(__dirname, "program"),
     start: python("start.py"),
     checkCopy: python("check_copy.py"),
+    afterBackup: python("after_backup.py"),
     sharedPorts: [port],
     ports: ["api", "status"].map((name) => ({ name, port: 0 })),
     consulToken: true,

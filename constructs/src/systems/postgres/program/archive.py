@@ -1,6 +1,5 @@
-# A folder of compressed segments, with a manifest that says which of them a backup can rely on.
-#
-# As a program, this is PostgreSQL's archive_command: archive.py SEGMENT LIMIT_MIB
+# A folder of compressed segments. Its manifest says which of them a backup can rely on, and its tail which
+# of them continue the last backup that is stored.
 
 import contextlib
 import fcntl
@@ -8,7 +7,6 @@ import gzip
 import json
 import os
 import shutil
-import sys
 import zlib
 
 import data
@@ -17,6 +15,8 @@ import wal
 CHUNK = 1 << 20
 # Reading a damaged file raises one of these.
 DAMAGE = (OSError, EOFError, zlib.error)
+# The rest of the limit is for the newest segments, with which the next backup begins.
+TAIL_SHARE = 0.75
 
 
 class Archive:
@@ -30,16 +30,32 @@ class Archive:
         files = (one for one in os.scandir(self.folder) if one.name.endswith(".gz"))
         return {one.name.removesuffix(".gz"): one.stat().st_size for one in files}
 
-    def manifest(self):
+    def read(self, name):
         try:
-            with open(self.folder + "/manifest") as file:
-                return wal.Manifest.parse(file.read())
+            with open(f"{self.folder}/{name}") as file:
+                return file.read()
         except FileNotFoundError:
             return None
+
+    def write(self, name, text):
+        # None deletes the file.
+        if text is None:
+            with contextlib.suppress(FileNotFoundError):
+                os.remove(f"{self.folder}/{name}")
+        elif text != self.read(name):
+            data.write_whole(f"{self.folder}/{name}", text)
+
+    def manifest(self):
+        text = self.read("manifest")
+        return text and wal.Manifest.parse(text)
 
     def history(self):
         with open(self.folder + "/history.json") as file:
             return wal.History(**json.load(file))
+
+    def ends(self):
+        # By the name of a segment: the time of its last commit or abort, if it has one.
+        return json.loads(self.read("ends.json") or "{}")
 
     @contextlib.contextmanager
     def locked(self):
@@ -53,13 +69,40 @@ class Archive:
         finally:
             os.close(folder)
 
-    def describe(self, manifest, history):
-        data.write_whole(self.folder + "/history.json", json.dumps(history._asdict()))
-        data.write_whole(self.folder + "/manifest", manifest.text())
+    def follow(self, history):
+        self.write("history.json", json.dumps(history._asdict()))
 
-    def drop_manifest(self):
-        with contextlib.suppress(FileNotFoundError):
-            os.remove(self.folder + "/manifest")
+    def describe(self, manifest, history):
+        self.follow(history)
+        self.write("manifest", manifest.text())
+
+    def note_stored(self, stored, limit):
+        # `stored`: the manifest of the last backup that is stored, as text. None: there is none.
+        if self.read("stored") != stored:
+            with self.locked():
+                self.write("tail", None)
+                self.write("stored", stored)
+                self.renew_tail(limit)
+
+    def renew_tail(self, limit):
+        # Returns the names of the tail's segments.
+        stored = self.read("stored")
+        if not (stored and self.read("history.json")):
+            return []
+        line, _, last, _ = wal.Manifest.parse(stored)
+        names = wal.awaiting_backup(last, self.sizes(), limit * TAIL_SHARE, self.history())
+        until = max(filter(None, map(self.ends().get, names)), key=float, default=None)
+        self.write("tail", until and wal.Manifest(line, last + 1, last + len(names), until).text())
+        return names
+
+    def store(self, path, end, limit):
+        # `end`: see `ends`.
+        name = os.path.basename(path)
+        self.add(path)
+        sizes = self.sizes()
+        ends = {one: time for one, time in {**self.ends(), name: end}.items() if time and one in sizes}
+        self.write("ends.json", json.dumps(ends))
+        self.renew_tail(limit)
 
     def prune(self, limit):
         sizes = self.sizes()
@@ -67,7 +110,9 @@ class Archive:
         room = min(limit, (sum(sizes.values()) + shutil.disk_usage(self.folder).free) // 2)
         manifest = self.manifest()
         history = manifest and self.history()
-        names = wal.surplus(sizes, room, manifest and history.segment(manifest.last))
+        # The tail stays even then. It has the time before the mistake whose log fills the archive.
+        spared = [*self.renew_tail(limit), manifest and history.segment(manifest.last)]
+        names = wal.surplus(sizes, room, spared)
         # A snapshot may come at any moment, and its manifest must be true.
         if names and manifest:
             self.describe(manifest.without(names, history), history)
@@ -90,28 +135,3 @@ class Archive:
         with gzip.open(self.path_of(name)) as packed, open(target, "wb") as file:
             shutil.copyfileobj(packed, file, CHUNK)
             return packed.tell()
-
-
-def endangers_volume(path):
-    # PostgreSQL keeps each segment until it is archived, so an archiver that falls behind fills the volume.
-    folder = os.path.dirname(path)
-    waiting = sum(name.endswith(".ready") for name in os.listdir(folder + "/archive_status"))
-    return (waiting + 1) * os.path.getsize(path) > shutil.disk_usage(folder).free
-
-
-def main(path, limit_mib):
-    name = os.path.basename(path)
-    # A replay needs no .partial or .backup file, and the manifest brings the timeline's history.
-    if not wal.SEGMENT.fullmatch(name):
-        return
-    archive = Archive()
-    with archive.locked():
-        archive.prune(int(limit_mib) << 20)
-        if endangers_volume(path):
-            data.say(f"segment {name} is not archived, because the volume is nearly full: raise 'size'")
-        else:
-            archive.add(path)
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])

@@ -6,6 +6,7 @@ import unittest
 from unittest import mock
 
 import archive
+import archiver
 import wal
 
 SIZE = 1 << 16
@@ -52,10 +53,23 @@ class Archiving(unittest.TestCase):
             self.archive.prune(100 * SIZE)
         self.assertEqual(self.numbers(), [4, 5])
 
+    def test_the_log_after_the_stored_backup_outlasts_any_amount_of_later_log(self):
+        limit = 6 * SIZE
+        self.archive.follow(HISTORY)
+        self.archive.note_stored("line 1 3 3.0\n", limit)
+        for number in range(6, 30):
+            with with_free(0 if number > 20 else 100 * SIZE):
+                self.archive.prune(limit)
+            self.archive.store(str(self.add(number)), f"{number}.5" if number != 7 else None, limit)
+        self.assertEqual((self.numbers(), self.archive.read("tail")), ([4, 5, 6, 7, 29], "line 4 7 6.5\n"))
+        self.archive.note_stored("line 28 28 28.0\n", limit)
+        self.archive.prune(2 * SIZE)
+        self.assertEqual((self.numbers(), self.archive.read("tail")), ([29], "line 29 29 29.5\n"))
+
     def test_waiting_segments_may_take_as_much_as_is_free(self):
         (self.log / "archive_status").mkdir()
         for name in ("1.done", "2.ready", "3.ready"):
             (self.log / "archive_status" / name).touch()
         for free, endangers in ((3 * SIZE, False), (2 * SIZE, True)):
             with with_free(free):
-                self.assertEqual(archive.endangers_volume(str(self.log / HISTORY.segment(2))), endangers)
+                self.assertEqual(archiver.endangers_volume(str(self.log / HISTORY.segment(2))), endangers)

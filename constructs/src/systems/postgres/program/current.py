@@ -7,6 +7,7 @@ import sys
 import time
 
 import mark
+import unlogged
 
 # Covey gives the check a minute.
 deadline = time.monotonic() + 55
@@ -15,5 +16,6 @@ connection.request("GET", "/current")
 answer = connection.getresponse()
 if answer.status != 200:
     sys.exit(answer.read().decode())
+unlogged.write_notes()
 if "ARCHIVE_MIB" in os.environ:
     mark.main(deadline)

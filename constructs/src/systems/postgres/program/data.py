@@ -22,6 +22,8 @@ ARCHIVE = VOLUME + "/archive"
 # A restore to a time puts the archives of later backups here.
 REPLAY = VOLUME + "/replay"
 PROGRAMS = "/usr/lib/postgresql"
+# An interrupted DROP DATABASE leaves the limit -2.
+DATABASES = "select json_agg(datname) from pg_database where datallowconn and datconnlimit <> -2"
 # Two of these fit into the 10 s for which the leader's key outlives its Patroni.
 STOPS_WITHIN_S = 4
 

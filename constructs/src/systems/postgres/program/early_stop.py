@@ -4,42 +4,13 @@
 # effect without a commit: DROP DATABASE has deleted the files by then, and PREPARE keeps its locks.
 
 import os
-import re
 import subprocess
 import tempfile
-from typing import NamedTuple
 
 import data
 import fetch
 import wal
-
-LINE = re.compile(r"rmgr: (\w+) .*? lsn: (\w+/\w+), prev \S+, desc: (\w+)(.*)")
-TIME = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6}")
-ENDS = ("COMMIT", "ABORT", "COMMIT_PREPARED", "ABORT_PREPARED")
-# All databases share the tables there. Only pg_database is changed in place, as when a drop begins.
-SHARED_TABLES = " rel 1664/0/"
-
-
-class Record(NamedTuple):
-    manager: str
-    place: int
-    kind: str
-    details: str
-
-    @staticmethod
-    def parse(line):
-        found = LINE.match(line)
-        return found and Record(found[1], wal.place_of(found[2]), found[3], found[4])
-
-    def time(self):
-        found = TIME.search(self.details) if self.manager == "Transaction" else None
-        return found and found[0]
-
-    def needs_no_commit(self):
-        if (self.manager, self.kind) == ("Heap", "INPLACE"):
-            return SHARED_TABLES in self.details
-        is_listed = (self.manager, self.kind) in (("Database", "DROP"), ("Transaction", "PREPARE"))
-        return is_listed or self.manager == "Tablespace"
+from log_record import DUMP_ENV, ENDS, Record
 
 
 def as_in_log(time):
@@ -91,7 +62,7 @@ class Log:
         places = [f"--timeline={self.history.timeline}", f"--start={wal.lsn_of(start)}", f"--end={wal.lsn_of(end)}"]
         command = [data.program("pg_waldump"), f"--path={self.folder}", *places, *options]
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL, "text": True, "errors": "replace"}
-        with subprocess.Popen(command, env={"LC_ALL": "C", "TZ": "UTC"}, **pipes) as dump:
+        with subprocess.Popen(command, env=DUMP_ENV, **pipes) as dump:
             for record in filter(None, map(Record.parse, dump.stdout)):
                 if record.place >= start + self.history.segment_bytes:
                     return True

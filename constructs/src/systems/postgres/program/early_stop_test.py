@@ -1,6 +1,7 @@
 import unittest
 
-from early_stop import Record, as_in_log, stretch_around
+from early_stop import as_in_log, stretch_around
+from log_record import Record, last_end
 
 
 def record(manager, place, description):
@@ -49,3 +50,13 @@ class Effects(unittest.TestCase):
             ("Heap", "DELETE off 5, blkref #0: rel 1664/0/1262 blk 0", False),
         ):
             self.assertEqual(record(manager, 10, description).needs_no_commit(), expected, description)
+
+
+class LastEnd(unittest.TestCase):
+    def test_only_the_end_of_a_transaction_counts(self):
+        lines = [
+            f"rmgr: Transaction len (rec/tot): 34/ 34, tx: 7, lsn: 0/00000010, prev 0/00000001, desc: {one}"
+            for one in ("ABORT 2027-01-05 14:03:00.250000 UTC", "PREPARE gid a: 2027-01-05 14:04:00.000000 UTC")
+        ]
+        self.assertEqual(last_end([*lines, "pg_waldump: error"]), "1799157780.250000")
+        self.assertIsNone(last_end(lines[1:]))

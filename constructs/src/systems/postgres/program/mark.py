@@ -62,7 +62,7 @@ def write_manifest(settings, deadline):
     # Such a backup is still good by itself, but no replay may build on it.
     if not comes_true(lambda: ask(IS_CONFIRMED.format(lsn=lsn)).strip() == "t", confirmed_by):
         with archive.locked():
-            archive.drop_manifest()
+            archive.write("manifest", None)
         return
     timeline, segment_bytes = wal.timeline_of(name), int(control["Bytes per WAL segment"])
     last = (wal.place_of(lsn) - 1) // segment_bytes
@@ -81,7 +81,14 @@ def write_manifest(settings, deadline):
 def main(deadline):
     settings = Settings(os.environ)
     data.become_postgres()
+    archive, backup = Archive(), os.environ.get("COVEY_BACKUP")
+    # The check runs again after the snapshot. The manifest must stay the one that the snapshot has.
+    if backup and archive.read("marked-for") == backup:
+        return
     try:
+        with archive.locked():
+            archive.write("marked-for", None)
         write_manifest(settings, deadline)
+        archive.write("marked-for", backup)
     except OSError as error:
         sys.exit(f"the member cannot mark the end of the backup's log: {error}")

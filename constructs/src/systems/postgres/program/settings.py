@@ -24,6 +24,11 @@ def save_for_patroni(config):
     write_whole(CONFIG_FILE, json.dumps(config, ensure_ascii=False))
 
 
+def usual_archive(size_mib):
+    # The archiver's commit may lie some segments after the start of a mistake, and those must fit too.
+    return max(size_mib // 10, min(128, size_mib // 4))
+
+
 class Settings:
     # Only root can read the secrets, so this is made before the process changes its user.
 
@@ -34,7 +39,7 @@ class Settings:
         self.parameters = {key.lower(): value for key, value in json.loads(env["PARAMETERS"]).items()}
         self.size_mib = int(env.get("COVEY_MEMBER_MIB") or shutil.disk_usage(VOLUME).total >> 20)
         # None without `pointInTime`. The value 0 asks for the default.
-        self.archive_mib = (int(env["ARCHIVE_MIB"]) or self.size_mib // 10) if "ARCHIVE_MIB" in env else None
+        self.archive_mib = (int(env["ARCHIVE_MIB"]) or usual_archive(self.size_mib)) if "ARCHIVE_MIB" in env else None
         self.data_uid = env["DATA_UID"]
         self.restore_id = env.get("COVEY_RESTORE_ID")
         self.sql = f"{env['HOST']}:{env['PGPORT']}"
@@ -73,7 +78,7 @@ class Settings:
 
     def for_archive(self):
         # Replicas archive too, so that a backup has the whole log whichever member it comes from.
-        command = f"python3 -B /program/archive.py %p {self.archive_mib}"
+        command = f"python3 -B /program/archiver.py %p {self.archive_mib}"
         return {"archive_mode": "always", "archive_command": command} if self.archive_mib else {}
 
     def for_postgresql(self, version):

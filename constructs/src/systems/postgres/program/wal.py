@@ -83,11 +83,19 @@ class Manifest(NamedTuple):
         return self._replace(first=max([self.first, *(number + 1 for number in gone)]))
 
 
+def awaiting_backup(stored, sizes, room, history):
+    # The segments that continue the log of the last backup, which ends with number `stored`, as far as they fit.
+    names = []
+    while (name := history.segment(stored + 1 + len(names))) in sizes and (room := room - sizes[name]) >= 0:
+        names.append(name)
+    return names
+
+
 def surplus(sizes, room, spared):
     # The oldest segments, which must go so that the others fit into `room`.
     excess = sum(sizes.values()) - room
     names = []
-    for name in sorted(sizes.keys() - {spared}, key=lambda name: (name[8:], name)):
+    for name in sorted(sizes.keys() - set(spared), key=lambda name: (name[8:], name)):
         if excess <= 0:
             break
         excess -= sizes[name]

@@ -42,9 +42,9 @@ class Pruning(unittest.TestCase):
     def test_the_lowest_numbers_go_first_except_the_spared_one(self):
         files = names((1, 2), (2, 3), (1, 4), (2, 4))
         sizes = dict.fromkeys(reversed(files), 10)
-        self.assertEqual(wal.surplus(sizes, 40, None), [])
-        self.assertEqual(wal.surplus(sizes, 25, None), files[:2])
-        self.assertEqual(wal.surplus(sizes, 0, files[0]), files[1:])
+        self.assertEqual(wal.surplus(sizes, 40, []), [])
+        self.assertEqual(wal.surplus(sizes, 25, []), files[:2])
+        self.assertEqual(wal.surplus(sizes, 0, files[:1]), files[1:])
 
     def test_only_segments_of_its_range_shorten_a_manifest(self):
         manifest = wal.Manifest.parse("7-ab 2 5 1799157780.000100\n")

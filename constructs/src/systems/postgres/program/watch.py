@@ -9,6 +9,7 @@ import urllib.parse
 import data
 import handover
 import rules
+from archive import Archive
 from store import Keys, call, status_at
 from succession import Succession
 
@@ -37,6 +38,8 @@ class Watch:
             self.has_branched = self.succession.has_branched(self.keys)
             self.steer()
             self.succession.look(self.keys)
+            if self.settings.archive_mib:
+                Archive().note_stored(self.keys.json("covey/stored").get("manifest"), self.settings.archive_mib << 20)
         leads = self.keys.leader == self.settings.name
         primary = {} if leads else self.primary()
         own = status_at(f"http://{self.settings.api}/patroni")
