@@ -65,7 +65,7 @@ module.exports = {
     realProject("demo", ["test/e2e/demo.test.ts"]),
     // With Terraform, Consul, protoc and rsync, but without containers.
     realProject("programs", [
-      "agent/test/{consul,mesos,volumes}/**/*.test.ts",
+      "agent/test/{consul,mesos,recovery,volumes}/**/*.test.ts",
       "provider/test/{plugin,release}/**/*.test.ts",
       "provider/test/*.test.ts",
       "constructs/test/**/*.test.ts",

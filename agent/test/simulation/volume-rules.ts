@@ -48,6 +48,8 @@ export class VolumeRules {
   readonly replacedByHand = new Set<string>();
   readonly restores = new RestoreRules(this.broken, (name) => this.volumes().get(name));
   readonly storage = new MemoryStorage();
+  /** The test writes the data itself, and ends the jobs. */
+  hasOwnPrograms = false;
   /** By task and copy: the mount of the shared storage with which its container started. */
   private readonly clients = new Map<string, string | undefined>();
   /** By task: the copies that its container writes. */
@@ -189,7 +191,8 @@ export class VolumeRules {
       own.filter((use) => !use.snapshot && !isFilling(use)),
     );
     const first = this.mounts().find((one) => one.task === task);
-    if (first?.job) this.world.clock.after(jobTakesMs, () => this.jobEnds(first));
+    if (first?.job && !this.hasOwnPrograms)
+      this.world.clock.after(jobTakesMs, () => this.jobEnds(first));
   }
 
   private stopped(task: string): void {
@@ -259,6 +262,7 @@ export class VolumeRules {
   }
 
   private write(): void {
+    if (this.hasOwnPrograms) return;
     for (const { machine, source, key, snapshot, isPaused } of this.uses()) {
       if (snapshot ?? isPaused) continue;
       const data = this.dataOf(machine, source);
