@@ -10,7 +10,7 @@ export interface Commit {
   readonly change: number | "delete all" | "nothing";
 }
 
-export interface Segment {
+interface Segment {
   readonly commits: readonly Commit[];
   /** What it takes in the archive. */
   readonly bytes: number;
@@ -23,7 +23,7 @@ export interface Log {
   readonly forks: readonly number[];
 }
 
-export const openSegment: Segment = { commits: [], bytes: 0 };
+const openSegment: Segment = { commits: [], bytes: 0 };
 export const newLog: Log = { segments: [openSegment], forks: [] };
 
 export function rowsOf({ segments }: Log): number[] {
