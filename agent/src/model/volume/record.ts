@@ -62,8 +62,12 @@ export const claimFields = {
  */
 const movePhases = ["copying", "copied", "stopping", "finishing", "switched", "started"] as const;
 
+/** A restore must work while an older agent is left, so these fields wait for no upgrade. */
+const ofTurns = { since: "0.6.0", withoutIt: "its backups tell no turns apart" } as const;
+
 /** A turn of a volume's data that a restore has ended. */
 const endedTurn = object({
+  ...ofTurns,
   optional: true,
   fields: { turn: text({ default: "" }), /** Calendar time. */ endMs: count },
 });
@@ -161,7 +165,7 @@ const memberFields = {
    * Member 0: names the time since the volume's data was last replaced. Unlike `restoreId`, it never
    * comes back. A replay of the log stays within one turn, so it gives the data that was in use then.
    */
-  turn: text({ optional: true }),
+  turn: text({ ...ofTurns, optional: true }),
   /** Member 0: the last turn of the present data, if that has come back as an old copy. */
   formerTurn: endedTurn,
   /** Member 0: the last restore or drill that has worked. */
