@@ -216,7 +216,8 @@ describe.each(isFull ? images : images.slice(0, 1))("%s", (_name, ensureImage) =
     await db.exec(1, "rm", "/tmp/held");
     await write(0, 8);
     await copies.backUp(1, "demoted");
-    expect(manifestOf("demoted").first).toBe(manifestOf("promoted").first);
+    // The archive may also have grown backwards, by a segment from the member's first copy.
+    expect(manifestOf("demoted").first).toBeLessThanOrEqual(manifestOf("promoted").first);
   });
 
   it("replays nothing of a later command that takes effect before its commit", async () => {
