@@ -12,7 +12,7 @@ export interface Commit {
 
 interface Segment {
   readonly commits: readonly Commit[];
-  /** What it takes in the archive. */
+  /** Its size in the archive. */
   readonly bytes: number;
 }
 

@@ -135,7 +135,7 @@ export class Operator {
     ]);
   }
 
-  /** What a restore to this time would give, or why it would fail. It leaves the cluster alone. */
+  /** The rows of a restore to this time, or the cause of its failure. It leaves the cluster alone. */
   tryTime(ms: number): readonly number[] | string {
     const time = { COVEY_RESTORE_TIME: "then", COVEY_RESTORE_SECONDS: (ms / 1000).toFixed(3) };
     const ran = this.workshop.run(scripts.common + scripts.restore, {

@@ -10,6 +10,7 @@ if [ -z "$tails" ]; then
   exit 0
 fi
 read_backups
+# It must sort after the backup that it continues, and BusyBox's sort may turn equal numbers around.
 number=$(backups_of "$COVEY_DATA" | awk 'NR == 1 { print $5 }')
-upload /data/archive "only-log,number-${number:-0}$tails"
+upload /data/archive "only-log,number-$((${number:-0} + 1))$tails"
 echo "The log after the last backup is stored."
