@@ -11,9 +11,7 @@ import { timePlainDeploy } from "./plain";
 const tasks = 50;
 const networks = ["host", "bridge"] as const;
 const goalOfPlain = 1.1;
-const share = { cpus: 0.25, memMiB: 16 };
-/** A task with a port listens on it, so the figure includes the default readiness. */
-const commands = { host: ["sleep", "100000"], bridge: ["httpd", "-f", "-p", "80"] };
+const sleeper = { command: ["sleep", "100000"], cpus: 0.25, memMiB: 16 };
 /** The times are Docker's. Asking more often would only take the processor from the starts. */
 const lookMs = 1000;
 
@@ -74,24 +72,17 @@ async function deployOnce(
 
 function serviceOn(network: Network, image: string): ServiceInput {
   const ports = network === "bridge" ? [{ name: "http", containerPort: 80 }] : [];
-  return {
-    name: network,
-    image,
-    instances: tasks,
-    network,
-    ports,
-    command: commands[network],
-    ...share,
-  };
+  // The agent runs outside the lab's host, so it can neither see nor reach the tasks' ports.
+  return { name: network, image, instances: tasks, network, ports, awaitPort: false, ...sleeper };
 }
 
 /** Names the image by its id, because Swarm asks the registry for a tag at each start. */
 function swarmServiceOn(network: Network, { Image }: ContainerSeen): object {
-  const Limits = { NanoCPUs: share.cpus * 1e9, MemoryBytes: share.memMiB * 1024 * 1024 };
+  const Limits = { NanoCPUs: sleeper.cpus * 1e9, MemoryBytes: sleeper.memMiB * 1024 * 1024 };
   const port = { Protocol: "tcp", TargetPort: 80, PublishMode: "host" };
   return {
     TaskTemplate: {
-      ContainerSpec: { Image, Args: commands[network], Init: true },
+      ContainerSpec: { Image, Args: sleeper.command, Init: true },
       Resources: { Limits },
       Networks: network === "host" ? [{ Target: "host" }] : [],
     },
