@@ -21,6 +21,7 @@ export type NodeCheck =
   | "peers"
   | "clock"
   | "consul"
+  | "store"
   | "logs"
   | "encryption"
   | "network";

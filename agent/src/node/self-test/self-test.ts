@@ -5,6 +5,7 @@ import { type NodeCheckResult, isFailure } from "../../model/node/self-test";
 import type { TaskStatus } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
+import type { ConsulTrial } from "./consul-trial";
 import type { LogDriverTest } from "./log-driver-test";
 
 const lookEveryMs = 15_000;
@@ -50,6 +51,8 @@ export interface SelfTestWorld {
   readonly others?: () => readonly NodeCheckResult[];
   /** Resolves when `others` are up to date. */
   readonly testOthers?: () => Promise<void> | undefined;
+  /** Runs only when somebody asks. undefined: the node is no voter. */
+  readonly consul?: Pick<ConsulTrial, "results" | "run"> | undefined;
   /** `failures` has changed. */
   readonly changed: () => void;
 }
@@ -69,6 +72,7 @@ export class SelfTest {
   private round: Promise<void> | undefined;
   private peerRound: Promise<void> | undefined;
   private askedPeers: Promise<void> | undefined;
+  private askedConsul: Promise<void> | undefined;
   private isAsked = false;
   private mustTest = false;
   private timer: Timer | undefined;
@@ -120,18 +124,25 @@ export class SelfTest {
         .then(() => this.peerRound)
         .then(() => this.checkPeers(true))
         .finally(() => (this.askedPeers = undefined));
-    await withinMs(clock, answerWithinMs, Promise.all([this.look(), this.askedPeers]));
-    const running = this.mustTest || (this.round ?? this.askedPeers) !== undefined;
+    this.askedConsul ??= this.world.consul?.run(always).finally(() => {
+      this.askedConsul = undefined;
+      this.publish();
+    });
+    const all = Promise.all([this.look(), this.askedPeers, this.askedConsul]);
+    await withinMs(clock, answerWithinMs, all);
+    const running =
+      this.mustTest || (this.round ?? this.askedPeers ?? this.askedConsul) !== undefined;
     return { running, checks: this.checks() };
   }
 
   private checks(): NodeCheckResult[] {
-    const { peers, others, logDriver } = this.world;
+    const { peers, others, logDriver, consul } = this.world;
     const more = others?.() ?? [];
     // The excuse stays until the next test, which may come long after the tunnel's repair.
     if (more.some(({ check, status }) => check === "encryption" && status === "error"))
       this.results = this.results.map(excusedByTunnel);
-    return [...this.results, ...peers.results, ...(logDriver?.results ?? []), ...more];
+    const parts = [peers, logDriver, consul].flatMap((one) => one?.results ?? []);
+    return [...this.results, ...parts, ...more];
   }
 
   private checkPeers(always: boolean): Promise<void> {

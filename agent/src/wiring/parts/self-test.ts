@@ -40,6 +40,7 @@ import type {
 import type { CoveyNode } from "../../runtime/node";
 import type { NodePart, PartContext } from "../part";
 import type { PlacedConfig } from "../settings";
+import { consulTrialOf } from "./consul-trial";
 
 /** A supervisor kills an agent that takes 10 s to stop. */
 const cleansUpWithinMs = 4000;
@@ -65,11 +66,12 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
   private seen: { raw: string; lasting: string; networks: Networks } | undefined;
 
   constructor(
-    { config, docker, node }: PartContext,
+    context: PartContext,
     managed: { readonly mismatch: string | undefined } | undefined,
     private readonly encryption: Encryption | undefined,
     { network, setRules }: NetworkToTest,
   ) {
+    const { config, docker, node } = context;
     const { address, resources, consul } = config;
     this.config = config;
     this.node = node;
@@ -103,6 +105,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       container: andNetwork(this.container, networkTest),
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
       logDriver: docker.logDriver,
+      consul: consulTrialOf(context),
       others: () => [
         ...(encryption?.checks() ?? []),
         ...networkTest.obstacles(),
