@@ -127,6 +127,7 @@ export type { ImageInput, ImageProgress, ImageView } from "./image";
 export { imageLimits, sizeText } from "../model/image/blob";
 export type { LayerUpload } from "../model/image/blob";
 export { platformPattern, runsOn } from "../model/image/platform";
+export { clusterBuilder, recipeLimits } from "../model/image/build";
 export { ownImage, shortName } from "../model/image/reference";
 export { explainTooOld, leastVersion, version } from "./version";
 export { decodePrincipalKey, digestKeyIn } from "./principal-key";
@@ -200,6 +201,8 @@ export type {
   DryRunView,
   WhyView,
 } from "./views";
+export { listingEnv, parseBackups } from "./text/backup-list";
+export { runVariables } from "../model/volume/run-variables";
 export { fillingOffered, jobsOf, volumeInputFields } from "../model/volume/volume";
 export type { VolumeInput } from "../model/volume/volume";
 export { volumeActionSchema, volumeSchema } from "./volume";
@@ -215,6 +218,7 @@ export { backupJob, clusterBackupInputFields } from "../model/backup/backup";
 export type { RepositoryView } from "./backup";
 export { backupProblems, fillProblems, volumeProblems } from "./volume-rules";
 export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
+export { rebuildFileName } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
 export { mayBelongTo, noteIn, recoveringVariable, recoverStateCommand } from "./state-recovery";
 export { writesDockerVolume } from "../model/task/image-folders";

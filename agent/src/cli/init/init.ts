@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { delimiter, join } from "node:path";
 import { Option, type Command } from "commander";
+import { repositoryFields } from "../../model/volume/volume";
 import { errorMessage } from "../../model/error-message";
 import { upwards } from "../look";
 import type { Terminal } from "../terminal";
@@ -26,6 +27,7 @@ interface InitOptions {
   readonly engine?: Engine;
   readonly install: boolean;
   readonly domain?: string;
+  readonly backup?: string;
   readonly compose?: boolean;
   readonly acceptNewHostKeys?: boolean;
 }
@@ -40,6 +42,7 @@ export function registerInit(command: Command, world: World): void {
       ).choices(["cdktf", "cdktn"]),
     )
     .option("--domain <name>", "serve the web service by HTTPS at this domain")
+    .option("--backup <repository>", "back up all data there, such as s3:HOST/BUCKET", repositoryIn)
     .addOption(
       new Option(
         "--compose",
@@ -59,7 +62,7 @@ export function registerInit(command: Command, world: World): void {
 
 async function init(
   hosts: readonly string[],
-  { engine, install: installs, domain, compose, acceptNewHostKeys = false }: InitOptions,
+  { engine, install: installs, domain, backup, compose, acceptNewHostKeys = false }: InitOptions,
   { terminal, workbench, importCompose }: World,
 ): Promise<void> {
   const { folder, out } = terminal;
@@ -86,6 +89,7 @@ async function init(
     engine,
     installs,
     domain,
+    backup,
     projectId: randomUUID(),
   });
   write(plan.files, folder, workbench);
@@ -96,6 +100,12 @@ async function init(
   if (lines.length > 0) out(`\n${lines.join("\n")}\n`);
   out(`\nNext: ${plan.next.join("\n      ")}\n`);
   if (plan.console !== undefined) out(`\nThe console will be at ${plan.console}\n`);
+}
+
+function repositoryIn(text: string): string {
+  const { regex, rule } = repositoryFields.repository.pattern;
+  if (regex.test(text)) return text;
+  throw new UsageError(`--backup must be ${rule}`);
 }
 
 function lookAround(terminal: Terminal, workbench: Workbench): Surroundings {

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { wireguard } from "../../contract/index";
+import { backupVariables } from "../../contract/text/backup-prop";
 import { parseObject } from "../look";
 import { UsageError } from "../usage-error";
 import type { Machine } from "./machine";
@@ -7,6 +8,7 @@ import type { Step, Surroundings } from "./surroundings";
 import {
   additionOf,
   hostOf,
+  lacksBackup,
   nodesOf,
   programOf,
   serverOf,
@@ -31,7 +33,17 @@ export function planProgram(around: Surroundings, wish: Wish): Step & { readonly
     file !== undefined && text === undefined
       ? { files: { [file]: programOf(wish) }, lines: [`wrote ${file}: ${describe(wish)}`] }
       : advise(file ?? "the program that cdktf.json runs", wish);
-  return { file: file ?? "", files, lines: [...lines, ...warnings] };
+  return { file: file ?? "", files, lines: [...lines, ...warnings, ...onBackup(wish)] };
+}
+
+function onBackup(wish: Wish): string[] {
+  if (lacksBackup(wish))
+    return [
+      "TODO on servers, a deploy refuses a volume without a backup: fill in the cluster's 'backup'",
+    ];
+  if (wish.backup === undefined) return [];
+  const names = backupVariables(wish.backup).map((name) => `TF_VAR_${name}`);
+  return [`for the backups, each deploy needs the variables ${names.join(", ")}`];
 }
 
 /** Warns if this machine cannot run nodes yet. Throws UsageError if it never can. */

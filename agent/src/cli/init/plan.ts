@@ -21,6 +21,7 @@ export interface InitOptions {
   readonly installs: boolean;
   /** As the user typed it. */
   readonly domain?: string | undefined;
+  readonly backup?: string | undefined;
   /** Its services take the place of the web service. */
   readonly compose?: ComposeProject | undefined;
   /** A UUID by which the engine tells projects apart. */
@@ -54,6 +55,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     machines: options.machines,
     taken: around.addresses,
     domain: options.domain === undefined ? undefined : domainOf(options.domain),
+    backup: options.backup,
     app: options.compose ? undefined : findOwnApp(around),
     isCompose: options.compose !== undefined,
   };

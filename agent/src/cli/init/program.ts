@@ -1,5 +1,6 @@
 import { consolePaths } from "../../contract/console";
 import { defaultPorts } from "../../contract/index";
+import { backupLines } from "../../contract/text/backup-prop";
 import { isPrivateAddress } from "../../model/private-address";
 import { keepingMounts } from "../../model/task/image-folders";
 import type { Machine } from "./machine";
@@ -17,6 +18,8 @@ export interface Wish {
   readonly taken: readonly string[];
   /** The web service is served by HTTPS there. */
   readonly domain?: string | undefined;
+  /** The repository for all backups. */
+  readonly backup?: string | undefined;
   /** The web service is built from it. undefined: it is nginx. */
   readonly app?: OwnApp | undefined;
   /** The services of compose.ts take the place of the web service. */
@@ -56,8 +59,21 @@ function composeImportOf({ isCompose }: Wish): string {
   return isCompose ? 'import { addServices } from "./compose.js";\n' : "";
 }
 
-function importsOf({ app }: Wish): string {
-  return `import { Cluster, Host${app ? ", Image" : ""} } from "covey";\n`;
+function importsOf(wish: Wish): string {
+  const secret = backupOf(wish).length > 0 ? ", secretVariable" : "";
+  return `import { Cluster, Host${wish.app ? ", Image" : ""}${secret} } from "covey";\n`;
+}
+
+/** Whether the program keeps data on servers, whose deploy needs a backup. */
+export function lacksBackup({ backup, machines, app, isCompose }: Wish): boolean {
+  return backup === undefined && machines.length > 0 && (isCompose === true || !!app?.kept.length);
+}
+
+function backupOf(wish: Wish): string[] {
+  if (wish.backup !== undefined) return backupLines(wish.backup);
+  const about =
+    "Fill this in, to back up all volumes. If their data may be lost, write backup: false.";
+  return lacksBackup(wish) ? [about, ...backupLines()].map((line) => `// ${line}`) : [];
 }
 
 function clusterOf(wish: Wish): string {
@@ -65,8 +81,11 @@ function clusterOf(wish: Wish): string {
   const voters = votersAmong(nodes);
   // Other machines cannot reach the addresses of local nodes.
   const trust = wish.isCompose && wish.machines.length === 0 ? ", trustedNetwork: true" : "";
+  const [first, backup] = [`voters: ${voters}${trust}`, backupOf(wish)];
+  const props =
+    backup.length === 0 ? ` ${first} ` : `\n  ${[`${first},`, ...backup].join("\n  ")}\n`;
   return `// ${survival(voters)}
-const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${trust} });
+const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, {${props}});
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
 ${hostsOf(wish)

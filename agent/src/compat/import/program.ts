@@ -1,4 +1,5 @@
 /** Collects the statements of an imported program, and the summary that goes with it. */
+import { backupLines } from "../../contract/text/backup-prop";
 import { comment, escapedUnseen, namesIn, statement } from "../../contract/text/layout";
 import {
   call,
@@ -53,6 +54,7 @@ export class Program {
     { readonly variable: Expression; id: string | undefined }[]
   >();
   private readonly distinctive: string[] = [];
+  private hasVolume = false;
   private readonly summary = new Summary();
   private readonly identifiers = new UniqueNames("", [...reservedWords.split(" "), ...functions]);
   private readonly secretNames = new UniqueNames("_", reservedVariables.split(" "));
@@ -73,6 +75,22 @@ export class Program {
     const variable = this.identifier(name);
     this.statements.push({ value, variable, comments });
     return named(variable);
+  }
+
+  /** Adds a volume. The first one brings the lines that back up all. */
+  addVolume(
+    variable: string,
+    name: string,
+    props: Value,
+    comments: readonly string[] = [],
+  ): Expression {
+    const about = "This prop of the cluster backs up all volumes:";
+    const backup = this.hasVolume ? [] : [about, ...backupLines()];
+    this.hasVolume = true;
+    const text =
+      "only the cluster's 'backup' saves the data, and on servers a deploy needs it; a comment has its lines";
+    this.summary.add(text, `volume ${name}`);
+    return this.add(variable, call("cluster.addVolume", name, props), [...backup, ...comments]);
   }
 
   /** Adds a statement right below the last one. */

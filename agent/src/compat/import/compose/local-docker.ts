@@ -21,7 +21,7 @@ interface ContainerFacts {
 export class LocalDocker {
   private answers = true;
   private readonly images = new Map<string, ImageFacts | undefined>();
-  private volumes: ReadonlySet<string> | undefined;
+  private volumes: readonly string[] | undefined;
   private containers: ReadonlyMap<string | undefined, ContainerFacts> | undefined;
 
   constructor(
@@ -38,9 +38,10 @@ export class LocalDocker {
     return this.images.get(name);
   }
 
-  hasVolume(name: string): boolean {
-    this.volumes ??= new Set(this.ask("volume", "ls", "--quiet")?.split(/\s+/));
-    return this.volumes.has(name);
+  /** undefined: Docker does not answer. */
+  hasVolume(name: string): boolean | undefined {
+    this.volumes ??= this.ask("volume", "ls", "--quiet")?.split(/\s+/);
+    return this.volumes?.includes(name);
   }
 
   container(service: string): ContainerFacts | undefined {

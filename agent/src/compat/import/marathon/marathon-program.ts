@@ -294,7 +294,7 @@ class AppWriter {
         size: size(Math.ceil(sizeMiB ?? defaultVolumeMiB)),
         members: app.instances > 1 ? app.instances : undefined,
       };
-      const volume = this.program.add(name, call("cluster.addVolume", name, props));
+      const volume = this.program.addVolume(name, name, props);
       return method(volume, "at", target, readOnly ? { readOnly } : undefined);
     });
   }

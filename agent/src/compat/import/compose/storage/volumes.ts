@@ -1,7 +1,7 @@
 /** Declares a project's volumes, and says how each gets the data that Compose has. */
 import { basename } from "node:path";
 import { shellWord } from "../../../../contract/text/shell-word";
-import { call, type Expression, size, verbatim } from "../../../../contract/text/typescript";
+import { type Expression, size, verbatim } from "../../../../contract/text/typescript";
 import { type Claim, renamedRemark } from "../../unique-names";
 import { type Context, pathFrom } from "../context";
 import { isCache, runsStore } from "../known-images";
@@ -64,7 +64,7 @@ export class Volumes {
     const comments = this.isFirst ? [about] : [];
     this.isFirst = false;
     const variable = /data$|volume$/i.test(name) ? name : `${name} volume`;
-    return program.add(variable, call("cluster.addVolume", label, props), comments);
+    return program.addVolume(variable, label, props, comments);
   }
 
   /** A path of the project counts from the project's folder, so each checkout gets the same names. */
@@ -113,7 +113,13 @@ export class Volumes {
     const { external, driver = "local", driverOptions } = volume;
     const name = volume.dockerName ?? (external ? source : `${project.name}_${source}`);
     const copy = `${command} --docker-volume ${shellWord(name)}`;
-    noteData(notes, external || docker.hasVolume(name), copy);
+    const hasData = external || docker.hasVolume(name);
+    if (hasData !== undefined) noteData(notes, hasData, copy);
+    else
+      notes.todo(
+        "data",
+        `it starts empty, and Docker could not be asked whether Compose has data; if so, deploy, stop Compose, and run ${copy}`,
+      );
     if (
       driver !== "local" ||
       (driverOptions.has("device") && driverOptions.get("type")?.text !== "tmpfs")
