@@ -2,7 +2,7 @@ import { on } from "node:events";
 import type { RawData, WebSocket } from "ws";
 import { ApiError, execStreams } from "../contract/index";
 import type { ExecControl, ExecEnd, ExecInput } from "../contract/index";
-import { openWebSocket, type Reach } from "./web-socket";
+import { type AnyReach, openWebSocket, type Reach } from "./web-socket";
 
 export type { Reach };
 
@@ -27,7 +27,7 @@ export class ExecConnection {
   ) {}
 
   /** Throws ApiError if the cluster refuses, UnreachableError if no agent answers. */
-  static async open(reach: Reach, task: string, input: ExecInput): Promise<ExecConnection> {
+  static async open(reach: AnyReach, task: string, input: ExecInput): Promise<ExecConnection> {
     const socket = await openWebSocket(reach, `/v1/tasks/${encodeURIComponent(task)}/exec`);
     socket.send(JSON.stringify(input));
     return ExecConnection.over(socket, "the command may still be running");

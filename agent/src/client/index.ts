@@ -3,6 +3,7 @@ export { contextOf } from "./handshake";
 export { httpsExchange } from "./https-exchange";
 export { Route, routeChoice } from "./route";
 export type { RouteChoice } from "./route";
+export { runCommand } from "./run-command";
 export type { Dial } from "./sender";
 export { ChannelStream, tailOf } from "./ssh/channel-stream";
 export { fromHome } from "./ssh/home-path";

@@ -3,7 +3,7 @@ import { WebSocket } from "ws";
 import { ApiError, explainFault, followRedirects, UnreachableError } from "../contract/index";
 import type { FailedAttempt, Problem } from "../contract/index";
 import { Route } from "./route";
-import { Sender } from "./sender";
+import { type Dial, Sender } from "./sender";
 
 /** The cluster's address and the credentials for it. */
 export interface Reach {
@@ -17,6 +17,9 @@ export interface Reach {
   readonly route?: Route | undefined;
 }
 
+/** The provider reaches a node in a container by a `Dial`. */
+export type AnyReach = Omit<Reach, "route"> & { readonly route?: Route | Dial | undefined };
+
 const problemBytesMax = 64 * 1024;
 const direct = new Route();
 
@@ -24,7 +27,7 @@ const direct = new Route();
  * Opens a WebSocket at the agent that has to answer. It is paused, so that no message is lost:
  * listen, then `resume`. Throws ApiError if the cluster refuses, UnreachableError if no agent answers.
  */
-export async function openWebSocket(reach: Reach, path: string): Promise<WebSocket> {
+export async function openWebSocket(reach: AnyReach, path: string): Promise<WebSocket> {
   const { ca, route = direct, timeoutMs } = reach;
   const sender = new Sender({ trust: { ca }, route, connectMs: timeoutMs });
   const origins = reach.endpoints.map((endpoint) => new URL(endpoint).origin);
@@ -43,14 +46,18 @@ export async function openWebSocket(reach: Reach, path: string): Promise<WebSock
   }
 }
 
-async function follow(start: URL, reach: Reach, sender: Sender): Promise<WebSocket> {
+async function follow(start: URL, reach: AnyReach, sender: Sender): Promise<WebSocket> {
   const found = await followRedirects(start, (url) => dial(url, reach, sender));
   if (!(found instanceof URL)) return found;
   throw new Error("the agents redirect in a cycle: try again in a few seconds");
 }
 
 /** Returns the open connection, or the URL to which the agent redirects. */
-function dial(url: URL, { token, timeoutMs }: Reach, { agent }: Sender): Promise<WebSocket | URL> {
+function dial(
+  url: URL,
+  { token, timeoutMs }: AnyReach,
+  { agent }: Sender,
+): Promise<WebSocket | URL> {
   const socket = new WebSocket(url.href.replace(/^https:/, "wss:"), {
     agent,
     headers: { authorization: `Bearer ${token}` },

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { imageLimits } from "../model/image/blob";
 import type { LayerUpload } from "../model/image/blob";
+import { recipeLimits } from "../model/image/build";
 import { digestPattern } from "../model/image/reference";
 import { nameSchema } from "./service";
 
@@ -15,6 +16,22 @@ export const imageSchema = z.strictObject({
   configs: z.array(z.string()).min(1).max(imageLimits.platforms),
 });
 export type ImageInput = z.output<typeof imageSchema>;
+
+/** `POST /v1/images/NAME/build`. Repeat it until the answer has `image`. */
+export const recipeSchema = z.strictObject({
+  source: imageSchema.shape.source,
+  /** A node of each builds the image. */
+  platforms: z.array(z.string().max(64)).min(1).max(imageLimits.platforms),
+  /** The texts of `Dockerfile` and its neighbours, by their names. */
+  files: z
+    .record(z.string().regex(recipeLimits.name), z.string().max(recipeLimits.bytes))
+    .refine((files) => Object.keys(files).length <= recipeLimits.files, "has too many files"),
+  /** Values for `ARG`. */
+  args: z.record(z.string().max(128), z.string().max(4096)),
+  /** Any text. A node builds anew unless its last build of these files had the same one. */
+  freshAs: z.string().max(128).optional(),
+});
+export type RecipeInput = z.output<typeof recipeSchema>;
 
 /** The query of `PUT /v1/layers/DIGEST`. */
 export const pieceSchema = z.strictObject({

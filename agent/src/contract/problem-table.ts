@@ -162,6 +162,11 @@ const rows = {
         "Start the receiver, or correct `logs.driver`. Then restart the services that the message names.",
       page: "guides/diagnose",
     },
+    "self-test-store": {
+      meaning: "Consul does not behave as Covey's store or its DNS expect.",
+      remedy: "Correct Consul's settings, or use a tested version. Then run `covey doctor`.",
+      page: "operations/doctor",
+    },
     "self-test-consul": {
       meaning: "Consul's data files are not in the form that Covey expects.",
       remedy: "Upgrade Covey, or use a tested version of Consul.",

@@ -13,7 +13,7 @@ export {
 } from "./backup";
 export { auditQuerySchema, auditReportsSchema } from "./audit";
 export { roleSchema } from "./frameworks";
-export { imageSchema, pieceSchema } from "./image";
+export { imageSchema, pieceSchema, recipeSchema } from "./image";
 export { backfillSchema, jobSchema, oneOffSchema, runRequestSchema } from "./job";
 export { logSearchSchema } from "./log-search";
 export { shutdownSchema } from "./maintenance";

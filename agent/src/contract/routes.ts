@@ -198,6 +198,8 @@ export const api = {
   image: get("/v1/images/:name").answers<ImageView>(),
   /** Names the layers that are missing, or else stores the image once two nodes have it. */
   putImage: put("/v1/images/:name", { body: "imageSchema", named: true }).answers<ImageProgress>(),
+  /** Lets nodes build the image from a few small files. It answers as a `PUT` of the image does. */
+  buildImage: post("/v1/images/:name/build", { body: "recipeSchema" }).answers<ImageProgress>(),
   /** Removes the name. Its versions stay while somebody needs them. */
   deleteImage: remove("/v1/images/:name").answers(),
   /** Takes up to 4 MiB of a layer's tar file, as a gzip file of their own. */

@@ -23,6 +23,11 @@ export function recoveryFileName(cluster: string): string {
   return `terraform.${cluster}.tfstate.recovery`;
 }
 
+/** It lies beside the state from the first step of `covey rebuild` to the last. */
+export function rebuildFileName(cluster: string): string {
+  return `terraform.${cluster}.tfstate.rebuilding`;
+}
+
 /** Tells apart the states of one project. */
 export interface StateName {
   /** undefined: the project is plain Terraform. */

@@ -146,11 +146,12 @@ function requestsOn(
 
 function volumesOn(
   host: FrameworkHost,
-  { orderVolume, catalog, importCalls }: FrameworkAdapters,
+  { orderVolume, askMember, catalog, importCalls }: FrameworkAdapters,
   others: { images: ImagesFramework; services: ServicesFramework; jobs: JobsFramework },
 ): VolumesFramework {
   return new VolumesFramework(host, {
     orderVolume,
+    askMember,
     catalog,
     importCalls,
     layerOf: (image) => others.images.layerOf(image),

@@ -4,8 +4,7 @@ import { serviceFields, servicePattern } from "./service";
 import { provisionInputFields } from "./task/provision";
 import { templateFields } from "./task/task";
 
-/** The framework that runs jobs, and the role of their tasks. */
-export const jobsRole = "jobs";
+export { jobsRole } from "./task/task-names";
 
 export const jobLimits = {
   parents: 32,

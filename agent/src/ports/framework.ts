@@ -1,3 +1,4 @@
+import type { OfferWishes } from "../model/sharing/offer-wishes";
 import type { RunOutputQuery, Schema, NodeView, RaisedProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { PoolMember, RoomWant } from "../model/sharing/room-want";
@@ -131,6 +132,8 @@ export interface Framework<Commands extends object = object> {
     attributes: Readonly<Record<string, string>> | undefined,
     at: Instant,
   ): SchedulerCall[];
+  /** As `OfferWishes.minimum`. */
+  readonly minimum?: OfferWishes["minimum"];
   /** Absent: its tasks neither yield nor take room from those that do. */
   readonly pool?: PoolMember;
   /** Called when a task of any framework is launched or has a new status. */

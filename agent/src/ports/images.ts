@@ -6,6 +6,7 @@ import type {
   LayerPiece,
   LayerUpload,
 } from "../model/image/blob";
+import type { BuildReport, Built, Recipe } from "../model/image/build";
 
 export interface ShelvedBlob extends Blob {
   /** Calendar time. */
@@ -67,6 +68,19 @@ export type OrderBlobs = (node: string, order: BlobOrder) => Promise<BlobReport>
 
 /** Lets a node's Docker pull an own image before a task needs it. Rejects if that fails. */
 export type PreloadImage = (node: string, image: string) => Promise<unknown>;
+
+/** Begins a build on a node, or asks how far it is. Rejects if the node does not answer. */
+export type OrderBuild = (node: string, recipe: Recipe) => Promise<BuildReport>;
+
+/**
+ * Builds with this node's Docker, and leaves no image there. Rejects with the build's last lines.
+ * @param keep gets the compressed layer
+ */
+export type BuildImage = (
+  recipe: Recipe,
+  told: (step: string) => void,
+  keep: (data: AsyncIterable<Uint8Array>) => Promise<Blob>,
+) => Promise<Built>;
 
 /** Takes uploads on the master's own node. Each call throws ControlError. */
 export interface LayerUploads {

@@ -28,6 +28,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   backups: new MemoryBackups().worldOf(""),
   images: {
     orderBlobs: absent,
+    orderBuild: absent,
     preload: absent,
     uploads: { node: "", take: absent, find: absent, keepText: absent },
   },

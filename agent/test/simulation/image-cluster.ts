@@ -180,7 +180,9 @@ export class ImageCluster {
       this.preloads.push({ node, image });
       return Promise.reject(new Error("nothing may depend on it"));
     };
-    return { images: { uploads: keeper.uploads, orderBlobs, preload, markEveryMs: hourMs } };
+    const orderBuild = () => Promise.reject(new Error("no node builds here"));
+    const { uploads } = keeper;
+    return { images: { uploads, orderBlobs, orderBuild, preload, markEveryMs: hourMs } };
   }
 
   /** The request or its answer may be lost. */

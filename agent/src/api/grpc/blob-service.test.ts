@@ -11,7 +11,13 @@ import { serve } from "./peer-server";
 const [keeping, asking] = ["127.79.1.60", "127.79.1.61"];
 const digest = digestOf("blob");
 const full = () => Promise.reject(new Error("no space left on device"));
-const own = { Order: jest.fn(), Read: jest.fn(), Doubt: jest.fn(), Preload: jest.fn() };
+const own = {
+  Order: jest.fn(),
+  Read: jest.fn(),
+  Doubt: jest.fn(),
+  Preload: jest.fn(),
+  Build: jest.fn(),
+};
 
 describe("blobs between nodes", () => {
   let server: GrpcServer;

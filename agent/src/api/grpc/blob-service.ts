@@ -1,4 +1,5 @@
 import type { BlobOrder, BlobPart, BlobReport } from "../../model/image/blob";
+import type { BuildReport, Recipe } from "../../model/image/build";
 import { filePart, json, jsonCall, type PeerService } from "./peer-service";
 
 /** The master's orders for the blobs of images, and the blobs themselves. */
@@ -7,6 +8,7 @@ export const blobService: PeerService<{
   Read: [{ readonly digest: string; readonly offset: number }, BlobPart | undefined];
   Doubt: [{ readonly digest: string }, unknown];
   Preload: [{ readonly image: string }, unknown];
+  Build: [Recipe, BuildReport];
 }> = {
   name: "covey.images.v1.Blobs",
   calls: {
@@ -14,6 +16,7 @@ export const blobService: PeerService<{
     Read: { request: json, answer: filePart },
     Doubt: jsonCall,
     Preload: jsonCall,
+    Build: jsonCall,
   },
   isBulk: true,
 };

@@ -22,7 +22,7 @@ beforeAll(async () => {
   const tls = await (await TestAuthority.make()).issue("n1", address);
   const services = [
     serve(backupService, { List: own, Fetch: own, Read: own }),
-    serve(blobService, { Order: own, Read: own, Doubt: own, Preload: own }),
+    serve(blobService, { Order: own, Read: own, Doubt: own, Preload: own, Build: own }),
     serve(copyService, { Keep: own, Find: own }),
     serve(historyService, {
       keepOutput: own,

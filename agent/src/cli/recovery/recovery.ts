@@ -1,9 +1,11 @@
 /** The steps of `covey recover-state` and `covey rebuild`. The state alone says which are done. */
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { hostOfNode } from "../../client/index";
 import { type ApiClient, type StateRecovery, recoveryFileName } from "../../contract/index";
+import { rebuildFileName } from "../../contract/state-recovery";
+import { replaceFileSync } from "../../lib/files/index";
 import { errorMessage } from "../../model/error-message";
 import { removing, withBackupFolder } from "../backup/file";
 import { restoreFolder, type RestoreOptions } from "../backup/restore";
@@ -111,15 +113,19 @@ class Recovery {
         `the backup is of cluster '${key.cluster}', so the stack must have that cluster and no other`,
       );
     this.#dropStrays([key]);
+    const { folder: home } = placeOf(this.#project, this.world.terminal);
+    const unfinished = join(home, rebuildFileName(key.cluster));
     if (this.#plan.some((one) => isOfCovey(one) && !isMachine(one) && !isNew(one))) {
       await this.#withCluster(refuseSilent);
       this.#tell("the cluster runs and the state knows its work, so nothing is restored");
     } else {
       this.#tell("installing the nodes");
+      replaceFileSync(unfinished, "'covey rebuild' has not finished: run it again.\n");
       this.#tell(...takeOver(this.#terraform, this.#recovery([key], true), isMachine));
       await this.#withCluster((client) => restoreFolder(client, this.world, folder, this.options));
     }
     this.#finish([key]);
+    rmSync(unfinished, { force: true });
   }
 
   #keepFrom(former: string): void {

@@ -5,6 +5,8 @@ import {
   imageSchema,
   type ImageView,
   pieceSchema,
+  type RecipeInput,
+  recipeSchema,
 } from "../../contract/image";
 import type { RaisedProblem } from "../../contract/index";
 import { serve } from "../../contract/route";
@@ -22,10 +24,17 @@ export interface ImagesCommands {
   image(name: string): Promise<ImageView>;
   /** Takes the next step towards a stored image, and says what is still to do. */
   putImage(image: ImageInput): Promise<ImageProgress>;
+  /** The same, with nodes that build the layers. */
+  buildImage(name: string, recipe: RecipeInput): Promise<ImageProgress>;
   putPiece(piece: LayerPiece): Promise<LayerUpload>;
   /** Removes the name. Its versions stay while somebody needs them. */
   deleteImage(name: string): Promise<void>;
   imageProblems(): RaisedProblem[];
+}
+
+function deployed(name: string) {
+  const hasChanged = (answer: unknown): boolean => (answer as ImageProgress).image !== undefined;
+  return { kind: "image", name, text: `deployed image '${name}'`, hasChanged } as const;
 }
 
 export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
@@ -34,13 +43,9 @@ export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
   putImage: {
     right: "launch",
     doing: ({ name }) => `store image '${name}'`,
-    done: ({ name }) => ({
-      kind: "image",
-      name,
-      text: `deployed image '${name}'`,
-      hasChanged: (answer) => (answer as ImageProgress).image !== undefined,
-    }),
+    done: ({ name }) => deployed(name),
   },
+  buildImage: { right: "launch", doing: (name) => `build image '${name}'`, done: deployed },
   putPiece: { right: "launch", doing: () => "upload layers of images" },
   deleteImage: {
     right: "launch",
@@ -54,6 +59,9 @@ export const routes: readonly FrameworkRoute<ImagesCommands>[] = [
   serve(api.images, (images) => images.images()),
   serve(api.image, (images, request) => images.image(request.name())),
   serve(api.putImage, (images, request) => images.putImage(request.named(imageSchema, "image"))),
+  serve(api.buildImage, (images, request) =>
+    images.buildImage(request.name(), request.body(recipeSchema, "the recipe")),
+  ),
   serve(api.deleteImage, (images, request) => images.deleteImage(request.name())),
   serve(api.putPiece, (images, request) => images.putPiece(pieceIn(request))),
 ];

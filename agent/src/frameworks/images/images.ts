@@ -1,4 +1,4 @@
-import type { ImageInput, ImageProgress, ImageView } from "../../contract/image";
+import type { ImageInput, ImageProgress, ImageView, RecipeInput } from "../../contract/image";
 import type { DesiredState } from "../../model/desired-state";
 import type { Blob, LayerUpload } from "../../model/image/blob";
 import { runsOn } from "../../model/image/platform";
@@ -8,12 +8,19 @@ import type { TaskSpec } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
-import type { ImageUsers, LayerUploads, OrderBlobs, PreloadImage } from "../../ports/images";
+import type {
+  ImageUsers,
+  LayerUploads,
+  OrderBlobs,
+  OrderBuild,
+  PreloadImage,
+} from "../../ports/images";
 import { tolerate } from "../kit/unexpected";
 import { type ImagesCommands, routes, rules } from "./commands";
 import { Copies } from "./copies";
 import { assemble, readConfigs } from "./manifests";
 import { Marks } from "./marks";
+import { buildOnNodes } from "./node-builds";
 import { preloadOnUsers } from "./preloads";
 import { ImageRecords } from "./records";
 import { ImageViews } from "./views";
@@ -31,6 +38,7 @@ export const imagesFramework: BuiltInFramework<ImagesCommands> = {
 
 export interface ImagesWorld {
   readonly orderBlobs: OrderBlobs;
+  readonly orderBuild: OrderBuild;
   readonly preload: PreloadImage;
   readonly uploads: LayerUploads;
   /** How often the master looks for versions that nobody needs. undefined: every hour. */
@@ -67,6 +75,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
       images: () => this.list(),
       image: (name) => this.view(name),
       putImage: (image) => this.put(image),
+      buildImage: (name, recipe) => this.build(name, recipe),
       putPiece: (piece) => this.beginUpload().then(() => world.uploads.take(piece)),
       deleteImage: (name) => this.view(name).then(() => records.removeName(name)),
       imageProblems: () => this.views.problems(),
@@ -124,7 +133,19 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     throw new ControlError("not-found", `there is no image '${name}': 'covey images' lists them`);
   }
 
-  private async put({ name, source, configs: texts }: ImageInput): Promise<ImageProgress> {
+  private async build(name: string, recipe: RecipeInput): Promise<ImageProgress> {
+    const built = await buildOnNodes(this.host, this.world.orderBuild, recipe);
+    if (typeof built === "string") return { missing: [], waitsFor: built };
+    const configs = built.map(({ config }) => config);
+    const onNodes = new Map(built.map(({ layer, blob }) => [layer, blob]));
+    return this.put({ name, source: recipe.source, configs }, onNodes);
+  }
+
+  /** `onNodes`: the blobs of layers that nodes have built. */
+  private async put(
+    { name, source, configs: texts }: ImageInput,
+    onNodes?: ReadonlyMap<string, Blob>,
+  ): Promise<ImageProgress> {
     const configs = readConfigs(texts);
     await this.beginUpload();
     if (!this.copies.isSurveyed && this.records.versions.size > 0)
@@ -132,7 +153,10 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     const layers = new Map<string, Blob>();
     const missing: LayerUpload[] = [];
     for (const layer of new Set(configs.flatMap((config) => config.layers))) {
-      const found = this.keptLayer(name, layer) ?? (await this.world.uploads.find(layer));
+      const found =
+        onNodes?.get(layer) ??
+        this.keptLayer(name, layer) ??
+        (await this.world.uploads.find(layer));
       if (typeof found === "number") missing.push({ layer, offset: found, isWhole: false });
       else layers.set(layer, { digest: found.digest, bytes: found.bytes });
     }

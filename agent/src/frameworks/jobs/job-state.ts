@@ -117,6 +117,8 @@ export interface JobState {
   refusals: readonly Refusal[];
   /** The last offers had no place for its next container. */
   unplaced?: boolean;
+  /** As `AttemptPlan.isEarly`, for that container. */
+  isEarly?: boolean | undefined;
 }
 
 export function newRecord(): JobRecord {

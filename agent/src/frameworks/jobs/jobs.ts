@@ -81,6 +81,8 @@ function* readAhead(state: DesiredState): Steps {
 export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   readonly commands: JobsCommands;
   readonly readAhead = readAhead;
+  /** A backup or a restore may overdraw a full node, so any rest of one is worth an offer. */
+  readonly minimum = [{ cpus: 0.001 }, { memMiB: 1 }, { diskMiB: 1 }];
   private readonly stored = new StoredCollection(frameworkName, readJob);
   private readonly volumes = storedVolumes();
   private readonly scheduler: JobsScheduler;

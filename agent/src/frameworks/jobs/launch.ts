@@ -3,7 +3,9 @@ import type { JobSpec } from "../../model/job";
 import type { Offer } from "../../model/sharing/offer";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import type { Instant } from "../../ports/framework";
+import type { AttemptPlan } from "../kit/job-owner";
 import { launchedTask } from "../kit/known-task";
 import { OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
@@ -69,7 +71,7 @@ export function placingOf(
 ): PartPlacing | undefined {
   const plan = state.planOf(job, run, part, at);
   if (!plan) return undefined;
-  const { spec, member = Number(part.key), refusal } = plan;
+  const { spec, member = Number(part.key), refusal, isEarly, mayOverdraw } = plan;
   const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, member);
   const rankOf = (node: string): Rank => ({
     ...evenRank,
@@ -87,10 +89,10 @@ export function placingOf(
       tasks: state.tasks.values(),
     }),
   });
-  return { spec, volumes, termsFor };
+  return { spec, volumes, termsFor, isEarly, mayOverdraw };
 }
 
-interface PartPlacing {
+interface PartPlacing extends Pick<AttemptPlan, "isEarly" | "mayOverdraw"> {
   readonly spec: JobSpec;
   readonly volumes: VolumeNeed | undefined;
   readonly termsFor: <R extends Room>(rooms: readonly R[]) => PlacingTerms<R>;
@@ -102,8 +104,8 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
   const found = placingOf(state, place, at);
   if (!found) return false;
   const { spec, volumes } = found;
-  const placing = new Placing(found.termsFor(pass.rooms));
-  const placement = placing.next();
+  const { placing, placement, labels } = placeFor(state, run, found, pass.rooms);
+  job.isEarly = found.isEarly;
   if (placement.kind === "refused") {
     job.refusals = placement.refusals;
     job.unplaced = true;
@@ -111,7 +113,8 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
   }
   const { room, ports, nextPort } = placement;
   const mounted = volumes ? { ...spec, volumes: volumes.mounts } : spec;
-  const task = pass.launch(room, taskOf({ spec: mounted, run, part, ports, nodes }, room));
+  const plain = taskOf({ spec: mounted, run, part, ports, nodes }, room);
+  const task = pass.launch(room, { ...plain, labels: { ...plain.labels, ...labels } });
   placing.fill(taskResources(task));
   room.nextPort = nextPort;
   job.refusals = [];
@@ -121,6 +124,26 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
   addAttempt(part, { number, task: id, node, state: "TASK_STAGING", message: "" });
   state.changed(job);
   return true;
+}
+
+/** Scheduled runs overdraw a node one after the other, because its real memory must hold them. */
+function placeFor<R extends Room>(
+  { tasks }: JobsState,
+  { cause }: Run,
+  { spec, termsFor, mayOverdraw }: PartPlacing,
+  rooms: readonly R[],
+) {
+  const placing = new Placing(termsFor(rooms));
+  const usual = { placing, placement: placing.next(), labels: {} };
+  if (usual.placement.kind === "placed" || !mayOverdraw) return usual;
+  const overdrawn = [...tasks.values()]
+    .filter((one) => cause === "schedule" && taskLabels.overdraws in one.spec.labels)
+    .map(({ node }) => node);
+  const open = rooms.filter(({ node }) => !overdrawn.includes(node));
+  const beyond = new Placing({ ...termsFor(open), need: { ...spec, cpus: 0, memMiB: 0 } });
+  const placement = beyond.next();
+  if (placement.kind === "refused") return usual;
+  return { placing: beyond, placement, labels: { [taskLabels.overdraws]: "1" } };
 }
 
 /** Parts of a run spread over nodes, and a part avoids nodes where it has failed. */

@@ -97,11 +97,12 @@ function storedProblem(
 
 function troubleOfRun(
   state: JobsState,
-  { name, refusals }: JobState,
+  { name, refusals, isEarly }: JobState,
   run: Run,
 ): Trouble | undefined {
   const { id, blocked } = run;
   if (isAway(run)) return { problem: awaySentence(run) };
+  if (isEarly) return undefined;
   if (refusals.length > 0 && stateOf(run) === "waiting")
     return {
       problem: `run ${id} finds no node: 'covey why ${name}' says why`,

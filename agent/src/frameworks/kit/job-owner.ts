@@ -27,6 +27,10 @@ export interface AttemptPlan {
   readonly member?: number | undefined;
   /** Why the attempt cannot start at present. */
   readonly refusal?: string | undefined;
+  /** The `refusal` is no problem: the run has come before its work. */
+  readonly isEarly?: boolean | undefined;
+  /** It starts even on a node whose processors and memory are all reserved. */
+  readonly mayOverdraw?: boolean | undefined;
 }
 
 /** A framework that keeps jobs for its own work. Each method answers undefined for any other job. */

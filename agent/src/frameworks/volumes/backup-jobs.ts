@@ -13,7 +13,11 @@ import scripts from "./restic/generated.json";
 
 type Script = Exclude<keyof typeof scripts, "common" | "upload">;
 
-type Repository = Omit<NonNullable<ParsedVolume["restoreFrom"]>, "volume" | "backup" | "time">;
+type Source = NonNullable<ParsedVolume["restoreFrom"]>;
+type Repository = Omit<Source, "volume" | "backup" | "time" | "subfolder"> &
+  Partial<Pick<Source, "subfolder">>;
+
+const mountedAt = "/repository";
 
 /** `digest`: as `FrameworkRequest.digest`. */
 export function backupJobs(
@@ -60,20 +64,22 @@ export function resticJob(
   script: Script,
   env: Readonly<Record<string, string>>,
 ): JobInput {
-  const { repository, image, memMiB, password, credentials } = place;
+  const { repository, subfolder, image, memMiB, password, credentials } = place;
   const isFolder = repository.startsWith("/");
+  const top = isFolder ? mountedAt : repository;
+  const address = subfolder === undefined ? top : `${top.replace(/\/+$/, "")}/${subfolder}`;
   return {
     name,
     image,
     memMiB,
     network: "host",
-    env: { ...env, RESTIC_REPOSITORY: isFolder ? "/repository" : repository },
+    env: { ...env, RESTIC_REPOSITORY: address },
     provision: { secrets: { ...credentials, password } },
     command: commandOf(script),
     container: {
       entrypoint: shell,
       user: "0",
-      ...(isFolder && { volumes: [{ source: repository, target: "/repository" }] }),
+      ...(isFolder && { volumes: [{ source: repository, target: mountedAt }] }),
     },
   };
 }
@@ -114,5 +120,6 @@ export function hasBackedUp({ spec, lastSuccessMs = -1 }: JobView): boolean {
 }
 
 export function repositoryOf({ env, container }: Pick<JobSpec, "env" | "container">): string {
-  return container?.volumes?.[0]?.source ?? env["RESTIC_REPOSITORY"] ?? "";
+  const [address = "", folder] = [env["RESTIC_REPOSITORY"], container?.volumes?.[0]?.source];
+  return folder === undefined ? address : folder + address.slice(mountedAt.length);
 }

@@ -1,7 +1,7 @@
 /** Tells each attempt of a volume's jobs whose data it handles, and chooses the member to back up. */
 import type { JobView } from "../../contract/index";
 import { hashOf } from "../../model/hash";
-import type { JobSpec } from "../../model/job";
+import { jobLimits, type JobSpec } from "../../model/job";
 import type { Member, Volume } from "../../model/volume/record";
 import { runVariables } from "../../model/volume/run-variables";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
@@ -42,11 +42,19 @@ export class BackupRuns implements JobOwner {
   /** By repository, the job that was last let in without an earlier backup there. */
   private readonly founders = new Map<string, string>();
 
-  constructor(private readonly registry: Registry) {}
+  /** `leads`: whether the member's task has the name in DNS that its service calls `last`. */
+  constructor(
+    private readonly registry: Registry,
+    private readonly leads: (volume: string, member: number) => boolean,
+  ) {}
 
   plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined {
     const volume = this.volumeOf(job);
-    if (!volume) return undefined;
+    // A drill takes only what nobody else needs.
+    return volume && { ...this.planFor(volume, job, attempt), mayOverdraw: !job.yields };
+  }
+
+  private planFor(volume: Volume, job: JobSpec, attempt: ComingAttempt): AttemptPlan {
     if (runVariables.check in job.env) return { spec: job };
     const { backup, seed } = jobsOf(volume.name);
     // A seed reads another volume's repository, in which this one's former names mean nothing.
@@ -77,11 +85,14 @@ export class BackupRuns implements JobOwner {
 
   private backUp(volume: Volume, job: JobSpec, attempt: ComingAttempt): AttemptPlan {
     const members = volume.states.slice(0, volume.members);
-    // Nothing is at risk before the first task has had the volume.
-    if (members.every(({ fresh }) => fresh))
-      return { spec: job, refusal: `volume '${volume.name}' has no data yet` };
+    if (members.every(({ fresh }) => fresh)) return beforeData(volume, job, attempt);
     const flaws = members.map((member) => this.flawOf(volume, member));
-    const sources = [...members.keys()].filter((number) => flaws[number] === undefined);
+    const fit = [...members.keys()].filter((number) => flaws[number] === undefined);
+    // A snapshot pauses the task unless it is on btrfs, and the others would take a paused leader for dead.
+    const safe = fit.filter(
+      (number) => members[number]?.copy?.form === "btrfs" || !this.leads(volume.name, number),
+    );
+    const sources = safe.length > 0 ? safe : fit;
     if (sources.length === 0) {
       const startWithinMs = patienceMs[attempt.cause === "schedule" ? "schedule" : "request"];
       return { spec: { ...job, startWithinMs }, refusal: noSource(volume, flaws) };
@@ -129,17 +140,18 @@ export class BackupRuns implements JobOwner {
   }
 
   /** It mounts nothing, so that it works when the volume is lost. A folder may exist on one node only. */
-  private listing({ name, states }: Volume, job: JobSpec): JobSpec {
+  private listing({ name, states, constraints }: Volume, job: JobSpec): JobSpec {
     const nodes = [
       lastSource(findJob(this.registry.world.jobs, jobsOf(name).backup)),
       ...states.map(({ copy }) => copy?.node),
     ];
     const value = nodes.find((node) => node !== undefined && this.registry.master.isAttached(node));
-    const isPinned = value !== undefined && repositoryOf(job).startsWith("/");
+    const near: typeof constraints =
+      value === undefined ? constraints : [{ attribute: "node", operator: "CLUSTER", value }];
     return {
       ...running("list", job),
       volumes: undefined,
-      constraints: isPinned ? [{ attribute: "node", operator: "CLUSTER", value }] : [],
+      constraints: repositoryOf(job).startsWith("/") ? near : [],
       startWithinMs: patienceMs.request,
     };
   }
@@ -148,6 +160,13 @@ export class BackupRuns implements JobOwner {
     const isGone = ({ old }: Member): boolean => this.registry.isGone(old.at(-1)?.node ?? "");
     return onNodeGone === "restore" && states.some(isGone);
   }
+}
+
+/** Nothing is at risk before the first task has had the volume, so a scheduled run waits quietly. */
+function beforeData({ name }: Volume, spec: JobSpec, { cause }: ComingAttempt): AttemptPlan {
+  const refusal = `volume '${name}' has no data yet`;
+  if (cause !== "schedule") return { spec, refusal };
+  return { spec: { ...spec, startWithinMs: jobLimits.longestMs }, refusal, isEarly: true };
 }
 
 /** It needs no ready member, because the archive's files describe themselves. */

@@ -3,6 +3,7 @@ import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/volume/record";
 import type { Timer } from "../../ports/clock";
 import { logIfUnexpected, tolerate } from "../kit/unexpected";
+import { backUpFirst, noteLeader } from "./backup-steps";
 import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place } from "./copies";
 import type { DiskAccount } from "./disk-account";
@@ -22,7 +23,7 @@ import { snapshot } from "./snapshots";
 const steps: readonly Step[] = [
   ...[replace, destroy, place, make, hold, inspect, refill, fence, attach, follow],
   ...[stopFormerDrill, evict, release, grow, claim, fill, stage, receive, lead, move, snapshot],
-  ...[detach, clearOld, backUpRestored, drill],
+  ...[detach, clearOld, noteLeader, backUpRestored, backUpFirst, drill],
 ];
 
 const busyPause = { firstMs: 25, maxMs: 500 };

@@ -22,6 +22,10 @@ export interface Memory {
   isClosed?: boolean;
   /** When the nodes were last asked for its old copies, monotonic. */
   inspectedMs?: number;
+  /** Its task has the name in DNS that its service calls `last`, as its node has said. */
+  leads?: boolean | undefined;
+  /** That question is under way. */
+  isAsked?: boolean;
 }
 
 /** One concern of a member. It returns the record to store next; undefined: it has nothing to store. */

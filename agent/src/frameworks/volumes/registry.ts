@@ -14,7 +14,7 @@ import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
-import type { ImportCalls, OrderVolume } from "../../ports/volumes";
+import type { AskMember, ImportCalls, OrderVolume } from "../../ports/volumes";
 import type { OwnRunRequest } from "../kit/job-owner";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
@@ -25,6 +25,7 @@ const lostCheckMs = 250;
 /** The adapters and the framework that volumes call. */
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
+  readonly askMember: AskMember;
   readonly importCalls: ImportCalls;
   readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
   /** The problems that the checks of this service report. */

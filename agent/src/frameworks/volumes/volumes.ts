@@ -62,7 +62,10 @@ export class VolumesFramework implements Framework<VolumesCommands> {
     if (!host.master) throw new Error("only the master keeps volumes");
     const registry = new Registry(host, host.master, world);
     this.registry = registry;
-    this.backups = new BackupRuns(registry);
+    this.backups = new BackupRuns(
+      registry,
+      (name, number) => this.loops.get(name)?.[number]?.memory.leads === true,
+    );
     this.account = new DiskAccount(registry);
     this.names = new MemberNames(registry);
     this.finder = new Finder(

@@ -22,7 +22,7 @@ export type KernelEvent =
       readonly gone: readonly string[];
       readonly members: Readonly<Record<string, MemberStatus>>;
       /** The built-in frameworks. */
-      readonly frameworks: readonly FrameworkInfo[];
+      readonly frameworks: readonly BuiltIn[];
     }
   /**
    * The complete desired state: nothing that is missing here exists. `authoritative` false: the
@@ -131,6 +131,8 @@ export type KernelEvent =
   /** The node had been declared gone. The store lists it as admitted again. */
   | { readonly kind: "readmitted"; readonly node: string }
   | { readonly kind: "tick" };
+
+export type BuiltIn = FrameworkInfo & Partial<Pick<OfferWishes, "minimum">>;
 
 /** Orders by frameworks and operators, and the passing of time. */
 export type KernelOrder = Extract<

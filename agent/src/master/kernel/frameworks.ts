@@ -1,5 +1,5 @@
 import type { FrameworkInfo, KnownFramework } from "../../model/sharing/framework";
-import type { KernelEvent } from "./events";
+import type { BuiltIn, KernelEvent } from "./events";
 import { dropIfDone } from "./task-registry";
 import { rescindInverseOffers, rescindOffersOutside, takeBackOffers } from "./offers";
 import { add, newFramework, termsOf } from "./framework-registry";
@@ -8,10 +8,11 @@ import { remember, returnMs } from "./state";
 import { sendKill } from "./tasks";
 
 /** Adds a framework that runs in the master's process for as long as the term lasts. */
-export function addBuiltIn(state: KernelState, info: FrameworkInfo): void {
-  const { name } = info;
-  state.frameworks.set(name, { ...newFramework(name, info.roles, true), info, connected: true });
-  state.allocator.addFramework(name, termsOf(info.roles, info));
+export function addBuiltIn(state: KernelState, { minimum, ...info }: BuiltIn): void {
+  const { name, roles } = info;
+  const wishes = minimum && { constraints: new Map(), minimum };
+  state.frameworks.set(name, { ...newFramework(name, roles, true), info, wishes, connected: true });
+  state.allocator.addFramework(name, termsOf(roles, info, wishes));
   state.awaitingOffers.add(name);
   state.tellFramework(name, { kind: "subscribed", framework: name, term: state.term });
 }

@@ -147,7 +147,7 @@ export class Term {
       gone: goneOf(this.writer.desired),
       members: Object.fromEntries(members),
       frameworks: [...this.frameworks].flatMap(([name, one]) =>
-        one.event ? builtInInfo(name) : [],
+        one.event ? { ...builtInInfo(name), minimum: one.minimum } : [],
       ),
     });
     // A framework revives when it has work. One that still waits for the store would be offered

@@ -43,6 +43,8 @@ export const taskLabels = {
   exclusive: "covey.exclusive",
   /** The task may be preempted while its service or job has more tasks than this number. */
   yields: "covey.yields",
+  /** Its node was full, so its processors and memory are not taken from the node's account. */
+  overdraws: "covey.overdraws",
 } as const;
 
 /** The service or job of a task. */

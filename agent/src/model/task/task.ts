@@ -20,6 +20,8 @@ import { mountFields } from "../volume/mount";
 import { containerFields, containerPatterns } from "./container";
 import { askedFields, checkFields } from "./health";
 import { taskLimits } from "./limits";
+import { taskLabels } from "./task-labels";
+import { jobsRole } from "./task-names";
 import { provisionFields } from "./provision";
 import { stopCommandFields } from "./stop";
 
@@ -420,9 +422,10 @@ export function isTerminal(state: TaskState): boolean {
 
 /** The node's resources that a task holds from its launch until it has ended. */
 export function taskResources(spec: TaskSpec): Resources {
+  const overdraws = taskLabels.overdraws in spec.labels && spec.framework === jobsRole;
   return {
-    cpus: spec.cpus,
-    memMiB: spec.memMiB,
+    cpus: overdraws ? 0 : spec.cpus,
+    memMiB: overdraws ? 0 : spec.memMiB,
     diskMiB: spec.diskMiB ?? 0,
     gpus: spec.gpus ?? 0,
     ports: rangePortsOf(spec.ports),

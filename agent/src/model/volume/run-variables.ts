@@ -2,6 +2,8 @@
 export const runVariables = {
   /** The job that restores only lists the backups. */
   list: "COVEY_LIST_BACKUPS",
+  /** With `list`: a repository that does not exist yet has no backups. */
+  mayLack: "COVEY_MAY_LACK",
   /** The job that restores only stores the log of the member with this number. */
   saveLog: "COVEY_SAVE_LOG",
   /** A restore asks for this backup, so it prunes nothing and takes no other backup's place. */

@@ -119,8 +119,17 @@ const drillFields = {
   }),
 } as const;
 
+const subfolder = text({
+  optional: true,
+  pattern: { regex: /^[a-z0-9][a-z0-9-]{0,127}$/, rule: "1 to 128 of a-z, 0-9 and '-'" },
+  since: "0.6.0",
+  withoutIt: "its jobs name the whole address",
+  says: "The repository lies in this folder below `repository`, which the first backup makes.",
+});
+
 const backupFields = {
   ...repositoryFields,
+  subfolder,
   ...hookFields,
   ...scheduleFields,
   pointInTime: flag({
@@ -137,6 +146,7 @@ const backupFields = {
 
 const restoreFields = {
   ...repositoryFields,
+  subfolder,
   volume: text({
     optional: true,
     pattern: volumePattern,

@@ -71,18 +71,26 @@ export class OwnBlobs implements BlobHolder {
     return `its disk has ${sizeText(free)} free, but ${sizeText(bytes)} must fit and ${sizeText(imageLimits.spareBytes)} stay free`;
   }
 
-  /** Keeps the data only if it has this digest. */
-  async write({ digest }: Blob, data: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<void> {
+  /** With `wanted`, it keeps the data only if that has this digest. */
+  async write(
+    wanted: Blob | undefined,
+    data: AsyncIterable<Uint8Array> | Uint8Array[],
+  ): Promise<Blob> {
     const { shelf, codec } = this.world;
     const hash = codec.sha256();
     const draft = await shelf.draft();
     try {
+      let bytes = 0;
       for await (const part of data) {
         hash.update(part);
+        bytes += part.length;
         await draft.append(part);
       }
-      if (hash.digest() !== digest) throw new Error(`the data of ${digest} has another digest`);
+      const digest = hash.digest();
+      if (wanted && digest !== wanted.digest)
+        throw new Error(`the data of ${wanted.digest} has another digest`);
       await draft.keep(digest);
+      return { digest, bytes };
     } finally {
       await draft.discard();
     }

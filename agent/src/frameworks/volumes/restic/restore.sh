@@ -29,6 +29,7 @@ elif [ "$BACKUP" = latest ]; then
   show </tmp/sized
   backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" "$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
+  if [ -z "$backup" ] && [ -n "${COVEY_DRILL:-}" ]; then echo "All backups are empty, so the drill has no file to try." && exit; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
   if [ "$backup" = ambiguous ]; then
     fail 76 "These backups of '$VOLUME' hold different data, so 'latest' is ambiguous. Name one by its id."
