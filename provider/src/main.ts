@@ -131,6 +131,7 @@ function guarded(resource: Resource<ProviderData>): Resource<ProviderData> {
 function dataOf(accessKey: string | undefined): ProviderData {
   return {
     accessKey: accessKey ?? setting("COVEY_ACCESS_KEY"),
+    rebuilds: setting("COVEY_REBUILD") !== undefined,
     joinKeyFile: setting("COVEY_JOIN_KEY_FILE"),
     sshKeyFile: setting("COVEY_SSH_KEY_FILE"),
     dockerCertPath: setting("DOCKER_CERT_PATH"),

@@ -20,6 +20,7 @@ export {
   hostsInState,
   Route,
   routeChoice,
+  runCommand,
   serverName,
   serverOf,
   Sessions,

@@ -56,6 +56,8 @@ export const defaultNodeTiming: NodeTiming = {
 
 /** The provider's settings and shared objects, which every resource gets. */
 export interface ProviderData {
+  /** COVEY_REBUILD is set: nodes build their images anew. */
+  readonly rebuilds?: boolean;
   /**
    * `access_key` of the provider block, else COVEY_ACCESS_KEY. Used by imports, which have no
    * configuration yet.

@@ -34,7 +34,7 @@ test("a load balancer is put as a service, settled, changed in place and deleted
   expect(made.state).toMatchObject({
     id: `${clusterName}/front`,
     healthy: 1,
-    image: "haproxy:3.0",
+    image: "haproxy:3.0.31",
   });
   expect(cluster.puts[0]).toMatchObject({
     network: "host",

@@ -13,7 +13,7 @@ export interface ImageConfig extends cdktf.TerraformMetaArguments {
   */
   readonly args?: { [key: string]: string };
   /**
-  * The Docker that builds, in the form of `DOCKER_HOST`: `ssh://USER@HOST`. Default: this machine's.
+  * The Docker that builds, in the form of `DOCKER_HOST`: `ssh://USER@HOST`. With `cluster`, a node builds a folder of a few small text files. Default: this machine's.
   */
   readonly builder?: string;
   /**

@@ -17,6 +17,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly artifacts?: JobArtifacts[] | cdktf.IResolvable;
   /**
+  * With `run_on_deploy`: the apply backs these volumes up before the run, and again after it. Those backups prune nothing.
+  */
+  readonly backsUp?: string[];
+  /**
   * The name of a job that must succeed before this one is created or gets another container, as for a database's migration. Until then the former definition stays and runs. Jobs and services that name the same job share one run for a release.
   */
   readonly beforeUpdate?: string;
@@ -3633,6 +3637,7 @@ export class Job extends cdktf.TerraformResource {
     });
     this._after = config.after;
     this._artifacts.internalValue = config.artifacts;
+    this._backsUp = config.backsUp;
     this._beforeUpdate = config.beforeUpdate;
     this._cluster = config.cluster;
     this._command = config.command;
@@ -3712,6 +3717,22 @@ export class Job extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get artifactsInput() {
     return this._artifacts.internalValue;
+  }
+
+  // backs_up - computed: false, optional: true, required: false
+  private _backsUp?: string[];
+  public get backsUp() {
+    return this.getListAttribute('backs_up');
+  }
+  public set backsUp(value: string[]) {
+    this._backsUp = value;
+  }
+  public resetBacksUp() {
+    this._backsUp = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get backsUpInput() {
+    return this._backsUp;
   }
 
   // before_update - computed: false, optional: true, required: false
@@ -4416,6 +4437,7 @@ export class Job extends cdktf.TerraformResource {
     return {
       after: cdktf.listMapper(cdktf.stringToTerraform, false)(this._after),
       artifacts: cdktf.listMapper(jobArtifactsToTerraform, false)(this._artifacts.internalValue),
+      backs_up: cdktf.listMapper(cdktf.stringToTerraform, false)(this._backsUp),
       before_update: cdktf.stringToTerraform(this._beforeUpdate),
       cluster: cdktf.stringToTerraform(this._cluster),
       command: cdktf.listMapper(cdktf.stringToTerraform, false)(this._command),
@@ -4475,6 +4497,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "JobArtifactsList",
+      },
+      backs_up: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._backsUp),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       before_update: {
         value: cdktf.stringToHclTerraform(this._beforeUpdate),

@@ -49,6 +49,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly container?: ServiceContainer;
   /**
+  * The data that the service sets up within another. The plan refuses to replace it with data of another name. A change restarts nothing.
+  */
+  readonly content?: ServiceContent;
+  /**
   * Processors that are reserved for one instance; fractions are allowed. It may also use what others leave idle.
   */
   readonly cpus?: number;
@@ -121,9 +125,17 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly loadCommand?: ServiceLoadCommand;
   /**
+  * A plan that changes `image` runs this command in an instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.
+  */
+  readonly mayChangeImage?: string[];
+  /**
   * With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this command exits with 0 in its container. Otherwise it runs again after a second.
   */
   readonly mayStop?: ServiceMayStop;
+  /**
+  * A plan that changes the service runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.
+  */
+  readonly mayUpdate?: string[];
   /**
   * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: 1024, or the reserved memory if that is more.
   */
@@ -2624,6 +2636,190 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get workdirInput() {
     return this._workdir;
+  }
+}
+export interface ServiceContent {
+  /**
+  * Its kind in messages, such as `database`.
+  */
+  readonly kind: string;
+  /**
+  * Its name.
+  */
+  readonly name: string;
+  /**
+  * It may take another's place all the same.
+  */
+  readonly startEmpty?: boolean | cdktf.IResolvable;
+  /**
+  * The service that has the data.
+  */
+  readonly within: string;
+}
+
+export function serviceContentToTerraform(struct?: ServiceContent | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    kind: cdktf.stringToTerraform(struct!.kind),
+    name: cdktf.stringToTerraform(struct!.name),
+    start_empty: cdktf.booleanToTerraform(struct!.startEmpty),
+    within: cdktf.stringToTerraform(struct!.within),
+  }
+}
+
+
+export function serviceContentToHclTerraform(struct?: ServiceContent | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    kind: {
+      value: cdktf.stringToHclTerraform(struct!.kind),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    name: {
+      value: cdktf.stringToHclTerraform(struct!.name),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    start_empty: {
+      value: cdktf.booleanToHclTerraform(struct!.startEmpty),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    within: {
+      value: cdktf.stringToHclTerraform(struct!.within),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceContentOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceContent | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._kind !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.kind = this._kind;
+    }
+    if (this._name !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.name = this._name;
+    }
+    if (this._startEmpty !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.startEmpty = this._startEmpty;
+    }
+    if (this._within !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.within = this._within;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceContent | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._kind = undefined;
+      this._name = undefined;
+      this._startEmpty = undefined;
+      this._within = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._kind = value.kind;
+      this._name = value.name;
+      this._startEmpty = value.startEmpty;
+      this._within = value.within;
+    }
+  }
+
+  // kind - computed: false, optional: false, required: true
+  private _kind?: string;
+  public get kind() {
+    return this.getStringAttribute('kind');
+  }
+  public set kind(value: string) {
+    this._kind = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get kindInput() {
+    return this._kind;
+  }
+
+  // name - computed: false, optional: false, required: true
+  private _name?: string;
+  public get name() {
+    return this.getStringAttribute('name');
+  }
+  public set name(value: string) {
+    this._name = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nameInput() {
+    return this._name;
+  }
+
+  // start_empty - computed: false, optional: true, required: false
+  private _startEmpty?: boolean | cdktf.IResolvable;
+  public get startEmpty() {
+    return this.getBooleanAttribute('start_empty');
+  }
+  public set startEmpty(value: boolean | cdktf.IResolvable) {
+    this._startEmpty = value;
+  }
+  public resetStartEmpty() {
+    this._startEmpty = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get startEmptyInput() {
+    return this._startEmpty;
+  }
+
+  // within - computed: false, optional: false, required: true
+  private _within?: string;
+  public get within() {
+    return this.getStringAttribute('within');
+  }
+  public set within(value: string) {
+    this._within = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get withinInput() {
+    return this._within;
   }
 }
 export interface ServiceDnsNamesCheck {
@@ -7029,6 +7225,7 @@ export class Service extends cdktf.TerraformResource {
     this._constraints.internalValue = config.constraints;
     this._consulToken = config.consulToken;
     this._container.internalValue = config.container;
+    this._content.internalValue = config.content;
     this._cpus = config.cpus;
     this._dnsNames.internalValue = config.dnsNames;
     this._domains = config.domains;
@@ -7047,7 +7244,9 @@ export class Service extends cdktf.TerraformResource {
     this._last = config.last;
     this._links = config.links;
     this._loadCommand.internalValue = config.loadCommand;
+    this._mayChangeImage = config.mayChangeImage;
     this._mayStop.internalValue = config.mayStop;
+    this._mayUpdate = config.mayUpdate;
     this._memoryLimitMib = config.memoryLimitMib;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
@@ -7238,6 +7437,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get containerInput() {
     return this._container.internalValue;
+  }
+
+  // content - computed: false, optional: true, required: false
+  private _content = new ServiceContentOutputReference(this, "content");
+  public get content() {
+    return this._content;
+  }
+  public putContent(value: ServiceContent) {
+    this._content.internalValue = value;
+  }
+  public resetContent() {
+    this._content.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get contentInput() {
+    return this._content.internalValue;
   }
 
   // cpus - computed: true, optional: true, required: false
@@ -7540,6 +7755,22 @@ export class Service extends cdktf.TerraformResource {
     return this._loadCommand.internalValue;
   }
 
+  // may_change_image - computed: false, optional: true, required: false
+  private _mayChangeImage?: string[];
+  public get mayChangeImage() {
+    return this.getListAttribute('may_change_image');
+  }
+  public set mayChangeImage(value: string[]) {
+    this._mayChangeImage = value;
+  }
+  public resetMayChangeImage() {
+    this._mayChangeImage = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get mayChangeImageInput() {
+    return this._mayChangeImage;
+  }
+
   // may_stop - computed: false, optional: true, required: false
   private _mayStop = new ServiceMayStopOutputReference(this, "may_stop");
   public get mayStop() {
@@ -7554,6 +7785,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get mayStopInput() {
     return this._mayStop.internalValue;
+  }
+
+  // may_update - computed: false, optional: true, required: false
+  private _mayUpdate?: string[];
+  public get mayUpdate() {
+    return this.getListAttribute('may_update');
+  }
+  public set mayUpdate(value: string[]) {
+    this._mayUpdate = value;
+  }
+  public resetMayUpdate() {
+    this._mayUpdate = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get mayUpdateInput() {
+    return this._mayUpdate;
   }
 
   // memory_limit_mib - computed: false, optional: true, required: false
@@ -8038,6 +8285,7 @@ export class Service extends cdktf.TerraformResource {
       constraints: cdktf.listMapper(serviceConstraintsToTerraform, false)(this._constraints.internalValue),
       consul_token: cdktf.booleanToTerraform(this._consulToken),
       container: serviceContainerToTerraform(this._container.internalValue),
+      content: serviceContentToTerraform(this._content.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
       dns_names: cdktf.listMapper(serviceDnsNamesToTerraform, false)(this._dnsNames.internalValue),
       domains: cdktf.listMapper(cdktf.stringToTerraform, false)(this._domains),
@@ -8056,7 +8304,9 @@ export class Service extends cdktf.TerraformResource {
       last: cdktf.stringToTerraform(this._last),
       links: cdktf.hashMapper(cdktf.stringToTerraform)(this._links),
       load_command: serviceLoadCommandToTerraform(this._loadCommand.internalValue),
+      may_change_image: cdktf.listMapper(cdktf.stringToTerraform, false)(this._mayChangeImage),
       may_stop: serviceMayStopToTerraform(this._mayStop.internalValue),
+      may_update: cdktf.listMapper(cdktf.stringToTerraform, false)(this._mayUpdate),
       memory_limit_mib: cdktf.numberToTerraform(this._memoryLimitMib),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
@@ -8150,6 +8400,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceContainer",
+      },
+      content: {
+        value: serviceContentToHclTerraform(this._content.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceContent",
       },
       cpus: {
         value: cdktf.numberToHclTerraform(this._cpus),
@@ -8259,11 +8515,23 @@ export class Service extends cdktf.TerraformResource {
         type: "struct",
         storageClassType: "ServiceLoadCommand",
       },
+      may_change_image: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._mayChangeImage),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
+      },
       may_stop: {
         value: serviceMayStopToHclTerraform(this._mayStop.internalValue),
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceMayStop",
+      },
+      may_update: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._mayUpdate),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       memory_limit_mib: {
         value: cdktf.numberToHclTerraform(this._memoryLimitMib),

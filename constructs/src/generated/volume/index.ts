@@ -93,9 +93,17 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly snapshots?: VolumeSnapshots;
   /**
+  * A new volume may start empty although it takes the place of another, or its repository has backups under its name.
+  */
+  readonly startEmpty?: boolean | cdktf.IResolvable;
+  /**
   * The service that connects the nodes to a shared storage such as Ceph. The data is stored there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.
   */
   readonly storage?: string;
+  /**
+  * Its data may be lost. On servers, the plan refuses a volume with neither this nor `backup`.
+  */
+  readonly withoutBackup?: boolean | cdktf.IResolvable;
 }
 export interface VolumeBackupDrill {
   /**
@@ -468,6 +476,10 @@ export interface VolumeBackup {
   */
   readonly schedule?: string;
   /**
+  * The repository lies in this folder below `repository`, which the first backup makes.
+  */
+  readonly subfolder?: string;
+  /**
   * The IANA time zone of the schedule, such as `Europe/Berlin`. Default: `UTC`.
   */
   readonly timeZone?: string;
@@ -492,6 +504,7 @@ export function volumeBackupToTerraform(struct?: VolumeBackup | cdktf.IResolvabl
     point_in_time: cdktf.booleanToTerraform(struct!.pointInTime),
     repository: cdktf.stringToTerraform(struct!.repository),
     schedule: cdktf.stringToTerraform(struct!.schedule),
+    subfolder: cdktf.stringToTerraform(struct!.subfolder),
     time_zone: cdktf.stringToTerraform(struct!.timeZone),
   }
 }
@@ -581,6 +594,12 @@ export function volumeBackupToHclTerraform(struct?: VolumeBackup | cdktf.IResolv
       type: "simple",
       storageClassType: "string",
     },
+    subfolder: {
+      value: cdktf.stringToHclTerraform(struct!.subfolder),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
     time_zone: {
       value: cdktf.stringToHclTerraform(struct!.timeZone),
       isBlock: false,
@@ -663,6 +682,10 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.schedule = this._schedule;
     }
+    if (this._subfolder !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.subfolder = this._subfolder;
+    }
     if (this._timeZone !== undefined) {
       hasAnyValues = true;
       internalValueResult.timeZone = this._timeZone;
@@ -687,6 +710,7 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this._pointInTime = undefined;
       this._repository = undefined;
       this._schedule = undefined;
+      this._subfolder = undefined;
       this._timeZone = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
@@ -709,6 +733,7 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this._pointInTime = value.pointInTime;
       this._repository = value.repository;
       this._schedule = value.schedule;
+      this._subfolder = value.subfolder;
       this._timeZone = value.timeZone;
     }
   }
@@ -913,6 +938,22 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get scheduleInput() {
     return this._schedule;
+  }
+
+  // subfolder - computed: false, optional: true, required: false
+  private _subfolder?: string;
+  public get subfolder() {
+    return this.getStringAttribute('subfolder');
+  }
+  public set subfolder(value: string) {
+    this._subfolder = value;
+  }
+  public resetSubfolder() {
+    this._subfolder = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get subfolderInput() {
+    return this._subfolder;
   }
 
   // time_zone - computed: false, optional: true, required: false
@@ -1133,6 +1174,10 @@ export interface VolumeRestoreFrom {
   */
   readonly repository: string;
   /**
+  * The repository lies in this folder below `repository`, which the first backup makes.
+  */
+  readonly subfolder?: string;
+  /**
   * In place of `backup`: the data as it was at this time. The backups must have been made with `pointInTime`.
   */
   readonly time?: string;
@@ -1154,6 +1199,7 @@ export function volumeRestoreFromToTerraform(struct?: VolumeRestoreFrom | cdktf.
     memory_mib: cdktf.numberToTerraform(struct!.memoryMib),
     password: cdktf.stringToTerraform(struct!.password),
     repository: cdktf.stringToTerraform(struct!.repository),
+    subfolder: cdktf.stringToTerraform(struct!.subfolder),
     time: cdktf.stringToTerraform(struct!.time),
     volume: cdktf.stringToTerraform(struct!.volume),
   }
@@ -1198,6 +1244,12 @@ export function volumeRestoreFromToHclTerraform(struct?: VolumeRestoreFrom | cdk
     },
     repository: {
       value: cdktf.stringToHclTerraform(struct!.repository),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    subfolder: {
+      value: cdktf.stringToHclTerraform(struct!.subfolder),
       isBlock: false,
       type: "simple",
       storageClassType: "string",
@@ -1262,6 +1314,10 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.repository = this._repository;
     }
+    if (this._subfolder !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.subfolder = this._subfolder;
+    }
     if (this._time !== undefined) {
       hasAnyValues = true;
       internalValueResult.time = this._time;
@@ -1283,6 +1339,7 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       this._memoryMib = undefined;
       this._password = undefined;
       this._repository = undefined;
+      this._subfolder = undefined;
       this._time = undefined;
       this._volume = undefined;
     }
@@ -1299,6 +1356,7 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
       this._memoryMib = value.memoryMib;
       this._password = value.password;
       this._repository = value.repository;
+      this._subfolder = value.subfolder;
       this._time = value.time;
       this._volume = value.volume;
     }
@@ -1392,6 +1450,22 @@ export class VolumeRestoreFromOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get repositoryInput() {
     return this._repository;
+  }
+
+  // subfolder - computed: false, optional: true, required: false
+  private _subfolder?: string;
+  public get subfolder() {
+    return this.getStringAttribute('subfolder');
+  }
+  public set subfolder(value: string) {
+    this._subfolder = value;
+  }
+  public resetSubfolder() {
+    this._subfolder = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get subfolderInput() {
+    return this._subfolder;
   }
 
   // time - computed: false, optional: true, required: false
@@ -1620,7 +1694,9 @@ export class Volume extends cdktf.TerraformResource {
     this._scope = config.scope;
     this._sizeMib = config.sizeMib;
     this._snapshots.internalValue = config.snapshots;
+    this._startEmpty = config.startEmpty;
     this._storage = config.storage;
+    this._withoutBackup = config.withoutBackup;
   }
 
   // ==========
@@ -1964,6 +2040,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._snapshots.internalValue;
   }
 
+  // start_empty - computed: false, optional: true, required: false
+  private _startEmpty?: boolean | cdktf.IResolvable;
+  public get startEmpty() {
+    return this.getBooleanAttribute('start_empty');
+  }
+  public set startEmpty(value: boolean | cdktf.IResolvable) {
+    this._startEmpty = value;
+  }
+  public resetStartEmpty() {
+    this._startEmpty = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get startEmptyInput() {
+    return this._startEmpty;
+  }
+
   // storage - computed: false, optional: true, required: false
   private _storage?: string;
   public get storage() {
@@ -1983,6 +2075,22 @@ export class Volume extends cdktf.TerraformResource {
   // uid - computed: true, optional: false, required: false
   public get uid() {
     return this.getStringAttribute('uid');
+  }
+
+  // without_backup - computed: false, optional: true, required: false
+  private _withoutBackup?: boolean | cdktf.IResolvable;
+  public get withoutBackup() {
+    return this.getBooleanAttribute('without_backup');
+  }
+  public set withoutBackup(value: boolean | cdktf.IResolvable) {
+    this._withoutBackup = value;
+  }
+  public resetWithoutBackup() {
+    this._withoutBackup = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get withoutBackupInput() {
+    return this._withoutBackup;
   }
 
   // =========
@@ -2012,7 +2120,9 @@ export class Volume extends cdktf.TerraformResource {
       scope: cdktf.stringToTerraform(this._scope),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
       snapshots: volumeSnapshotsToTerraform(this._snapshots.internalValue),
+      start_empty: cdktf.booleanToTerraform(this._startEmpty),
       storage: cdktf.stringToTerraform(this._storage),
+      without_backup: cdktf.booleanToTerraform(this._withoutBackup),
     };
   }
 
@@ -2144,11 +2254,23 @@ export class Volume extends cdktf.TerraformResource {
         type: "struct",
         storageClassType: "VolumeSnapshots",
       },
+      start_empty: {
+        value: cdktf.booleanToHclTerraform(this._startEmpty),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
       storage: {
         value: cdktf.stringToHclTerraform(this._storage),
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      without_backup: {
+        value: cdktf.booleanToHclTerraform(this._withoutBackup),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
     };
 

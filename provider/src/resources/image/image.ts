@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { ImageView } from "@covey/agent/contract";
+import { clusterBuilder, type ImageView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { isUnknown, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
@@ -41,7 +41,8 @@ export const imageResource = withProviderData<ProviderData>().resource({
   async update(context, plan, state) {
     const deadline = deadlineIn(timeoutMs(imageTimeouts, plan.timeouts, "update"), context.signal);
     if (plan.reference === state.reference) return plan;
-    return build(context, plan, { deadline, isFresh: plan.revision !== state.revision });
+    const isFresh = plan.revision !== state.revision || isRebuilt(context, plan);
+    return build(context, plan, { deadline, isFresh });
   },
 
   delete: (context, state) => takeBack(image, context, state),
@@ -79,7 +80,7 @@ function refreshed(found: ImageView, state: ImageModel): ImageModel {
 }
 
 async function planImage(
-  { diagnostics }: DeferrableContext<ProviderData>,
+  context: DeferrableContext<ProviderData>,
   { planned, prior }: PlanRequest<typeof imageSchema>,
 ): Promise<ImagePlan> {
   const { name, folder, dockerfile, target, args, platforms, revision } = planned;
@@ -89,7 +90,7 @@ async function planImage(
   const stored = prior && isSamePlace(planned, prior) ? prior : undefined;
   const kept = stored && { ...open, reference: stored.reference, source_hash: stored.source_hash };
   if (kept?.source_hash && stored?.folder === folder && !existsSync(source.folder)) {
-    diagnostics.warn(
+    context.diagnostics.warn(
       `The folder of image '${source.name}' is missing`,
       `${resolve(source.folder)} does not exist, so the cluster keeps the image that it has.`,
     );
@@ -97,7 +98,15 @@ async function planImage(
   }
   const { sourceHash } = await import("./source-hash.js");
   const hash = await sourceHash(source);
-  return kept?.source_hash === hash ? kept : { ...open, source_hash: hash };
+  const isCurrent = kept?.source_hash === hash && !isRebuilt(context, planned);
+  return isCurrent ? kept : { ...open, source_hash: hash };
+}
+
+function isRebuilt(
+  { providerData }: Pick<Write, "providerData">,
+  { builder }: Pick<ImagePlan, "builder">,
+): boolean {
+  return providerData.rebuilds === true && builder === clusterBuilder;
 }
 
 function isSamePlace({ name, cluster }: ImagePlan, prior: ImageModel): boolean {

@@ -42,7 +42,7 @@ const defined = attributesOf({
   },
   builder: {
     ...text,
-    says: "The Docker that builds, in the form of `DOCKER_HOST`: `ssh://USER@HOST`. Default: this machine's.",
+    says: "The Docker that builds, in the form of `DOCKER_HOST`: `ssh://USER@HOST`. With `cluster`, a node builds a folder of a few small text files. Default: this machine's.",
   },
   revision: {
     ...text,

@@ -2,13 +2,14 @@ import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ImageView, runsOn } from "@covey/agent/contract";
+import { clusterBuilder, type ImageView, runsOn } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { Semaphore } from "../../connection";
 import { PluginError } from "../../plugin";
 import { persist } from "../cluster-client";
 import { told } from "../problems";
 import { type Build, buildAndSave } from "./docker-build";
+import { buildOnNode } from "./on-node";
 import { readSaved, type SavedImage } from "./saved-image";
 import { takeSnapshot } from "./snapshot";
 import { Upload } from "./upload";
@@ -26,6 +27,7 @@ export async function ship(client: CoveyClient, terms: Terms): Promise<ImageView
   const { image, deadline, tell } = terms;
   const { name } = image;
   const platforms = image.platforms?.length ? image.platforms : await platformsOf(client, terms);
+  if (image.builder === clusterBuilder) return buildOnNode(client, terms, platforms);
   const scratch = await mkdtemp(join(folderThatDockerSees(), "covey-image-"));
   try {
     const snapshot = await takeSnapshot(terms, scratch);

@@ -1,7 +1,13 @@
 /** Runs a job with `run_on_deploy` after it was stored, and waits for its success. */
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { endOfOutput, fingerprint, missingLinks } from "@covey/agent/contract";
+import {
+  endOfOutput,
+  fingerprint,
+  jobsOf,
+  missingLinks,
+  runVariables,
+} from "@covey/agent/contract";
 import type { JobView, RunView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
@@ -43,13 +49,14 @@ export async function runOnDeploy(
   const { name } = job;
   const deadline = deadlineIn(runWithinMs(job.timeout_ms), context.signal);
   await withCluster(accessOf(job.cluster), async (client) => {
+    await backUp(client, job, deadline);
     const run = await told(`Job '${name}' could not be run`, async () => {
       const view = await persist(deadline, () => client.findJob(name, callsUntil(deadline)));
       const key = `${ofDeploy}${fingerprint(view?.spec ?? null)}`;
       const left = resumes ? await leftRun(client, name, key, deadline) : undefined;
       return toEnd(client, left ?? (await begin(client, name, key, deadline)), deadline);
     });
-    if (run.state === "succeeded") return;
+    if (run.state === "succeeded") return backUp(client, job, deadline);
     const links =
       job.network === "cluster"
         ? await missingLinks([name], client, { signal: context.signal })
@@ -60,6 +67,20 @@ export async function runOnDeploy(
     );
   });
   return job;
+}
+
+async function backUp(client: CoveyClient, job: JobModel, deadline: Deadline): Promise<void> {
+  for (const volume of job.backs_up ?? []) {
+    const summary = `Volume '${volume}' could not be backed up for job '${job.name}'`;
+    const env = { [runVariables.extra]: "1" };
+    const request = { args: [], env, key: randomBytes(6).toString("hex") };
+    const ask = () => client.requestRun(jobsOf(volume).backup, request, callsUntil(deadline));
+    const run = await told(summary, async () =>
+      toEnd(client, await persist(deadline, ask), deadline),
+    );
+    if (run.state !== "succeeded")
+      throw new PluginError(summary, await explainRun(client, run, deadline));
+  }
 }
 
 /** For a run that a deploy has waited for in vain. `more` follows its output. */
@@ -146,7 +167,7 @@ export async function toEnd(
   return run;
 }
 
-async function lastOutput(client: CoveyClient, { job, id }: RunView): Promise<string> {
+export async function lastOutput(client: CoveyClient, { job, id }: RunView): Promise<string> {
   try {
     const call = { signal: AbortSignal.timeout(outputMs) };
     const said = await endOfOutput((query) => client.runOutput(job, id, query, call), shownLines);

@@ -36,6 +36,11 @@ export const jobSchema = {
       description:
         "An apply that creates or changes the job also runs it, and fails unless the run succeeds within an hour, or within `timeout_ms` if that is longer. Resources that depend on the job wait for the run.",
     }),
+    backs_up: list(types.string, {
+      optional: true,
+      description:
+        "With `run_on_deploy`: the apply backs these volumes up before the run, and again after it. Those backups prune nothing.",
+    }),
     timeouts: jobTimeouts,
     schedule_in_words: string({
       computed: true,

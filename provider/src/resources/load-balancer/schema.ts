@@ -46,7 +46,7 @@ export const loadBalancerSchema = {
     cluster: ofService.cluster,
     image: string({
       optional: true,
-      default: "haproxy:3.0",
+      default: "haproxy:3.0.31",
       validators: [lengthBetween(1, 512)],
       description:
         "Image with HAProxy 2.6 or later on Debian: Docker Hub's own, or a copy in a registry that the nodes can reach.",

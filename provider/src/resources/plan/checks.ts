@@ -6,13 +6,14 @@ import { type DeferrableContext, PluginError, type Resource } from "../../plugin
 import { ofJobCycle } from "../job/cycles";
 import { ofUnlikeNodes } from "../node/unlike-nodes";
 import type { ProviderData } from "../provider-data";
+import { ofContents } from "../replacements/contents";
 import { type Planned, plannedOf } from "../replacements/planned";
 import { type AddressOf, refusalOf } from "../replacements/refusals";
 import { ofStoragesInUse, usedElsewhere } from "../replacements/storage-in-use";
 import { ofDestroyedData, ofKeptSystem } from "../replacements/systems";
 import { ofSuccessors } from "../replacements/warnings";
 import { ofClosedPorts } from "../service/interruptions";
-import { ofDatabase } from "../volume/plan";
+import { ofDatabase, ofUnsavedData } from "../volume/plan";
 import { ofEmptyVolumes, ofTakeOvers } from "../volume/renames";
 import type { Finding } from "./finding";
 import type { Declared, PlanRecord } from "./record";
@@ -21,8 +22,14 @@ type Context = DeferrableContext<ProviderData>;
 type Check<Latest> = (latest: Latest, plan: PlanRecord) => readonly Finding[];
 
 /** These run after each resource, whether the plan destroys or declares it. */
-const ofAny: readonly Check<Planned>[] = [ofTakeOvers, ofStoragesInUse, ofDestroyedData];
+const ofAny: readonly Check<Planned>[] = [
+  ofTakeOvers,
+  ofStoragesInUse,
+  ofDestroyedData,
+  ofContents,
+];
 const ofDeclared: readonly Check<Declared>[] = [
+  ofUnsavedData,
   ofDatabase,
   ofEmptyVolumes,
   ofClosedPorts,

@@ -1,5 +1,7 @@
 /** Refuses a plan that would create again what a lost state had. */
-import { recoverStateCommand, recoveryFileName } from "@covey/agent/contract";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { rebuildFileName, recoverStateCommand, recoveryFileName } from "@covey/agent/contract";
 import type { StatePlace } from "@covey/agent/files";
 import { UnreachableError } from "../../client";
 import {
@@ -86,15 +88,28 @@ export class LostState {
 
   async #refuseCreating(context: Context, definition: Definition, plan: Model): Promise<void> {
     const refusal =
-      definition.type === "covey_cluster"
+      this.#ofRebuild() ??
+      (definition.type === "covey_cluster"
         ? await this.#ofCluster(plan as ClusterPlan)
         : definition.type === "covey_node"
           ? await this.#ofNode(context, plan as NodePlan)
-          : await this.#ofWork(context, definition, plan);
+          : await this.#ofWork(context, definition, plan));
     // One refusal is enough, because each resource of the stack would have one.
     if (!refusal || this.#hasRefused) return;
     this.#hasRefused = true;
     throw refusal;
+  }
+
+  /** The nodes of an interrupted rebuild run, and have none of the cluster's data. */
+  #ofRebuild(): PluginError | undefined {
+    const file = [...this.#storedClusters]
+      .map((name) => join(this.place.folder, rebuildFileName(String(name))))
+      .find((one) => existsSync(one));
+    if (file === undefined) return undefined;
+    return new PluginError(
+      "The rebuild of the cluster has not finished",
+      `A deploy would start the services without their data. Nothing was changed. Run 'covey rebuild' again, and deploy afterwards. If you do not want the backup's data, delete ${file}.`,
+    );
   }
 
   async #ofCluster({ name, voters }: ClusterPlan): Promise<PluginError | undefined> {

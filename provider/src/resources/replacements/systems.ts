@@ -1,6 +1,6 @@
 /** Checks of a plan that renames or removes a system with data, such as an HDFS. */
 import { allKnown } from "../known";
-import { type Finding, warning } from "../plan/finding";
+import { type Finding, refusal, warning } from "../plan/finding";
 import type { ClusterPlan, Declared, PlanPart, PlanRecord } from "../plan/record";
 import type { ServiceModel, ServicePlan } from "../service/schema";
 import type { Planned } from "./planned";
@@ -17,9 +17,13 @@ export function ofDestroyedData(latest: Planned, record: PlanRecord): Finding[] 
 function ofDestroyedService(former: Planned, plan: ClusterPlan): Finding[] {
   const successors = plan.declared.filter((one) => takesPlaceOf(former, one, plan));
   const empty = successors.filter((one) => startsEmpty(one, plan));
+  const isMeant = (next: Planned): boolean =>
+    volumesOf(next, plan).some((one) => one["start_empty"]);
   return [
     ...otherImages(former, plan),
-    ...successors.flatMap((next) => ofSuccessor(former, next, empty.includes(next))),
+    ...successors.flatMap((next) =>
+      isMeant(next) ? [] : ofSuccessor(former, next, empty.includes(next)),
+    ),
     ...successors.flatMap((next) => interruption(former, next)),
     ...plan.declared.flatMap((user) => ofUser(former, user, plan, { successors, empty })),
   ];
@@ -62,13 +66,13 @@ function ofSuccessor(former: Planned, next: Planned, isEmpty: boolean): Finding[
   const [old, made] = [systemOf(former), systemOf(next)];
   if (!old?.has_data || !made) return [];
   const [from, to] = [ownerOf(former), ownerOf(next)];
-  const keep = wayToKeep(old.name);
-  if (isEmpty) return [warning(`${to} starts empty`, `This plan removes ${from}. ${keep}`)];
+  const keep = `Nothing was changed. ${wayToKeep(old.name)} If it shall not get that data, give it startEmpty: true.`;
+  if (isEmpty) return [refusal(`${to} would start empty`, `This plan removes ${from}. ${keep}`)];
   if (made.renamed_from === null) return [];
   if (made.renamed_from !== old.name)
     return [
-      warning(
-        `${to} does not get the data of ${from}`,
+      refusal(
+        `${to} would not get the data of ${from}`,
         `This plan removes ${from}, but renamedFrom is "${made.renamed_from}". ${keep}`,
       ),
     ];

@@ -10,6 +10,7 @@ import { askBriefly } from "../plan/ask-briefly";
 import type { Declared } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import { takenBy } from "../volume/renames";
+import { askInstance } from "./ask-instance";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
@@ -17,27 +18,33 @@ type Key = ServicePlan["cluster"];
 
 const manual = "see 'Default images' in docs/operations/upgrade.md";
 
-/** The plan with the present image, if that is one of `former_images`. */
-export function withKeptImage(
-  { diagnostics }: Context,
+/** The plan with the present image, if the data must stay on that. */
+export async function withKeptImage(
+  context: Context,
   planned: ServicePlan,
   prior: ServiceModel | undefined,
-): ServicePlan {
-  const { image, former_images: former } = planned;
+): Promise<ServicePlan> {
+  const { image, former_images: former, may_change_image: command } = planned;
   if (!prior || former === null || image === prior.image) return planned;
-  if (isUnknown(image) || !allKnown(former)) {
-    diagnostics.error(
+  if (!allKnown(former) || (isUnknown(image) && command === null)) {
+    context.diagnostics.error(
       `The image of service '${prior.name}' cannot be planned`,
       "With former_images, the plan decides which image runs, but image or former_images is known only later. Write both out.",
     );
     return planned;
   }
-  if (!former.includes(prior.image)) return planned;
+  const answer = await askInstance(context, prior, command);
+  if (answer ? answer.objection === undefined : !former.includes(prior.image)) return planned;
+  const why =
+    command === null
+      ? `The default for new data is ${String(image)}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${String(image)}"; ${manual}.`
+      : (answer?.objection ??
+        "No instance could say whether its data may move, so the next plan asks again.");
   // The other parts of a system would repeat the warning of those with its data.
   if (prior.volumes?.length)
-    diagnostics.warn(
+    context.diagnostics.warn(
       `Service '${prior.name}' stays on ${prior.image}`,
-      `The default for new data is ${image}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${image}"; ${manual}. To stay without this warning, give it image: "${prior.image}".`,
+      `${why} To stay without this warning, give it image: "${prior.image}".`,
     );
   const kept = { ...planned, image: prior.image };
   // The framework has made these unknown, because it saw another image.
@@ -49,10 +56,13 @@ export function withKeptImage(
 /** Warns if a new service with `former_images` gets data, whose version the state does not tell. */
 export async function warnOfEarlierData(
   context: Context,
-  { name, cluster, image, former_images: former, volumes }: ServicePlan,
+  planned: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
+  const { name, cluster, image, former_images: former, volumes } = planned;
   const known = { name, image, former, volumes };
+  // A system that can move by itself needs no conversion of its data.
+  if (planned.may_change_image !== null) return;
   if (prior || !allKnown(known) || !known.former?.length) return;
   if (known.former.includes(known.image)) return;
   for (const volume of new Set(known.volumes?.map((mount) => mount.volume))) {

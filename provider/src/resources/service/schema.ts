@@ -41,6 +41,20 @@ const systemAttribute = single(
   },
 );
 
+const contentAttribute = single(
+  {
+    kind: string({ required: true, description: "Its kind in messages, such as `database`." }),
+    name: string({ required: true, description: "Its name." }),
+    within: string({ required: true, description: "The service that has the data." }),
+    start_empty: bool({ optional: true, description: "It may take another's place all the same." }),
+  },
+  {
+    optional: true,
+    description:
+      "The data that the service sets up within another. The plan refuses to replace it with data of another name. A change restarts nothing.",
+  },
+);
+
 export const serviceSchema = {
   description:
     "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. `timeouts` of create and update limit the time without progress. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
@@ -64,7 +78,18 @@ export const serviceSchema = {
       description:
         "Earlier defaults of `image`. A service that has one of them keeps it, and only a new service gets `image`. Leave it out to upgrade.",
     }),
+    may_change_image: list(types.string, {
+      optional: true,
+      description:
+        "A plan that changes `image` runs this command in an instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.",
+    }),
+    may_update: list(types.string, {
+      optional: true,
+      description:
+        "A plan that changes the service runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.",
+    }),
     system: systemAttribute,
+    content: contentAttribute,
     health: healthAttribute,
     readiness: readinessAttribute,
     timeouts: serviceTimeouts,

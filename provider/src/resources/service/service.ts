@@ -3,6 +3,7 @@ import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin"
 import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster } from "../declared";
 import type { ProviderData } from "../provider-data";
+import { refuseIfUnfit } from "./ask-instance";
 import { warnOfOtherProcessors } from "./default-images";
 import { handOverDomains, removeAfterHandOver } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
@@ -70,7 +71,8 @@ async function planService(
   request: PlanRequest<typeof serviceSchema>,
 ): Promise<ServicePlan> {
   const { planned: proposed, prior } = request;
-  const planned = withKeptImage(context, proposed, prior);
+  const planned = await withKeptImage(context, proposed, prior);
+  await refuseIfUnfit(context, planned, prior);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   await warnOfEarlierData(context, planned, prior);

@@ -3,12 +3,12 @@ import { fillProblems, volumeInputFields, volumeProblems } from "@covey/agent/co
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { DeferrableContext, PlanRequest } from "../../plugin";
 import { warnOfNewPassword } from "../backup/password";
-import { isSameCluster } from "../cluster-client";
+import { accessOf, isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
-import { type Finding, warning } from "../plan/finding";
+import { type Finding, refusal, warning } from "../plan/finding";
 import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import type { ServicePlan } from "../service/schema";
@@ -155,6 +155,22 @@ function warnOfImage({ diagnostics }: Context, volume: VolumeModel, prior?: Volu
     );
 }
 
+/** Refuses data on servers that would have no copy elsewhere, unless the program says so. */
+export function ofUnsavedData(volume: Declared, record: PlanRecord): Finding[] {
+  const { name, backup, without_backup: isMeant, cluster } = volume.model as VolumePlan;
+  if (volume.type !== "covey_volume" || backup !== null || isMeant) return [];
+  const nodes = record.around(volume).declared.filter(({ type }) => type === "covey_node");
+  // The stack of an existing cluster has no nodes, but its key names their logins.
+  const logins = nodes.length === 0 && !isUnknown(cluster) ? accessOf(cluster).ssh : undefined;
+  if (!logins?.length && nodes.every(({ model }) => model["ssh"] === null)) return [];
+  return [
+    refusal(
+      `Volume '${isUnknown(name) ? "(known later)" : name}' has no backup`,
+      `A lost disk or a wrong command would cost its data. Nothing was changed. This line on the cluster backs up all its volumes and databases (docs/guides/backups.md):\n\n  backup: { repository: "s3:HOST/BUCKET", password, credentials },\n\nIf the data may be lost, write backup: false on the volume, on its system or on the cluster. In HCL, give the volume backup or without_backup = true.`,
+    ),
+  ];
+}
+
 const database =
   /postgres|postgis|spilo|patroni|timescale|mysql|mariadb|percona|mongo|redis|valkey|cassandra|couchdb|cockroach|clickhouse|influxdb|neo4j|mssql|elasticsearch|opensearch/i;
 
@@ -164,7 +180,8 @@ export function ofDatabase(service: Declared, record: PlanRecord): Finding[] {
   const { name, image, volumes } = service.model as ServicePlan;
   if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return [];
   return (volumes ?? []).flatMap(({ volume }) => {
-    const { backup, access } = record.around(service).find("covey_volume", volume)?.model ?? {};
+    const found = record.around(service).find("covey_volume", volume)?.model ?? {};
+    const { backup, access, without_backup: isMeant, restore_from: source } = found;
     const withoutBackup = warning(
       `Database '${name}' has no backup`,
       `Its volume '${volume}' has no 'backup', so a lost disk or a wrong statement may cost its data. Give the volume one.`,
@@ -173,6 +190,7 @@ export function ofDatabase(service: Declared, record: PlanRecord): Finding[] {
       `Database '${name}' shares its files`,
       `Its volume '${volume}' lets several tasks write at once, which damages most databases. Set its access to "single".`,
     );
-    return [...(backup === null ? [withoutBackup] : []), ...(access === "shared" ? [shared] : [])];
+    const isUnsaved = backup === null && source === null && !isMeant;
+    return [...(isUnsaved ? [withoutBackup] : []), ...(access === "shared" ? [shared] : [])];
   });
 }

@@ -1,9 +1,10 @@
 /** Checks of a plan in which one volume takes the place of another. */
 import { isUnknown } from "../../plugin";
 import { allKnown } from "../known";
-import { type Finding, refusal, warning } from "../plan/finding";
+import { type Finding, refusal } from "../plan/finding";
 import type { ClusterPlan, Declared, PlanRecord } from "../plan/record";
 import type { Planned } from "../replacements/planned";
+import { capitalized } from "../replacements/whole-plan";
 import type { ServiceModel, ServicePlan } from "../service/schema";
 import type { VolumeModel, VolumePlan } from "./schema";
 
@@ -47,13 +48,13 @@ function obstaclesTo(from: string, plan: ClusterPlan, record: PlanRecord): strin
 }
 
 /**
- * Warns if a service gets a volume without data where it had another one. Terraform plans a volume
+ * Refuses to give a service or job a volume without data where it had another one. Terraform plans a volume
  * before the services that refer to it.
  * @param service its `prior` is the same service, or the one whose place it takes
  */
 export function ofEmptyVolumes(service: Declared, record: PlanRecord): Finding[] {
-  const { name, volumes } = service.model as ServicePlan;
-  if (service.type !== "covey_service" || isUnknown(name) || !allKnown(volumes)) return [];
+  const { name, volumes } = service.model as Partial<ServicePlan>;
+  if (volumes === undefined || isUnknown(name) || !allKnown(volumes)) return [];
   const prior = service.prior?.model as ServiceModel | undefined;
   const kept = (volumes ?? []).map(({ volume }) => volume);
   const lost = (prior?.volumes ?? []).filter(({ volume }) => !kept.includes(volume));
@@ -61,15 +62,15 @@ export function ofEmptyVolumes(service: Declared, record: PlanRecord): Finding[]
     const former = lost.find((one) => one.target === target)?.volume;
     if (former === undefined || !startsEmpty(record.around(service).find("covey_volume", volume)))
       return [];
-    return warning(
-      `Service '${name}' gets an empty volume at ${target}`,
-      `Service '${prior?.name}' has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
+    return refusal(
+      `${capitalized(service.title)} would get an empty volume at ${target}`,
+      `It has had volume '${former}' there, and '${volume}' has no data yet. Nothing was changed. To keep the data, give '${volume}' renamedFrom: "${former}". To start it empty, give it startEmpty: true (in HCL: renamed_from, start_empty).`,
     );
   });
 }
 
 function startsEmpty(volume: Declared | undefined): boolean {
-  if (!volume || takenBy(volume) !== undefined) return false;
+  if (!volume || volume.model["start_empty"] || takenBy(volume) !== undefined) return false;
   const { restore_from: source, fill_from: files, adopt, nodes } = volume.model as VolumePlan;
   const isUnused = !volume.prior || (!isUnknown(nodes) && nodes?.length === 0);
   return isUnused && [source, files, adopt].every((one) => one === null);

@@ -5,7 +5,7 @@ import { attributesOf, withMore } from "../defined/attributes";
 import { constraintValues } from "../service/rules";
 import { serviceSchema } from "../service/schema";
 
-const { list, string } = attributes;
+const { bool, list, string } = attributes;
 const defined = attributesOf(volumeInputFields);
 
 export const volumeSchema = {
@@ -21,6 +21,16 @@ export const volumeSchema = {
       optional: true,
       description:
         "A new volume starts with the content of this folder, or with this file, of the machine that deploys. Later changes of the files or the path have no effect. `owner` overrides the files' owners.",
+    }),
+    without_backup: bool({
+      optional: true,
+      description:
+        "Its data may be lost. On servers, the plan refuses a volume with neither this nor `backup`.",
+    }),
+    start_empty: bool({
+      optional: true,
+      description:
+        "A new volume may start empty although it takes the place of another, or its repository has backups under its name.",
     }),
     uid: string({ computed: true, description: "Stays the same for as long as its data does." }),
     nodes: list(types.string, {

@@ -8,6 +8,7 @@ import { declaredOperations, type DeclaredResource } from "../declared-resource"
 import { inputOf, modelOf } from "../defined/convert";
 import type { ProviderData } from "../provider-data";
 import { type Deadline, deadlineIn, pause } from "../waiting";
+import { refuseEmptyStart } from "./earlier-backups";
 import { putFilled } from "./fill";
 import { fateOf, planDestroy, planVolume } from "./plan";
 import { type VolumeModel, volumeSchema } from "./schema";
@@ -49,6 +50,10 @@ export const volumeResource = withProviderData<ProviderData>().resource({
 
   async create(context, plan) {
     const state = await operations.create(context, plan);
+    await refuseEmptyStart(context, state).catch(async (error: unknown) => {
+      await takeBack(volume, context, state);
+      throw error;
+    });
     if (plan.renamed_from !== null && !state.nodes?.length)
       context.diagnostics.warn(
         `Volume '${plan.name}' found no data to take over`,
@@ -85,6 +90,8 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
   return {
     ...found,
     fill_from: state?.fill_from ?? null,
+    without_backup: state?.without_backup ?? null,
+    start_empty: state?.start_empty ?? null,
     cluster,
     ...computedOf(view, cluster),
     backup: backup && {
