@@ -6,12 +6,12 @@ import type { Cluster as ClusterResource } from "./generated/cluster";
 import { readable } from "./literal";
 import { type Backup, backupConfig } from "./volume";
 
-/** Where and when the cluster backs itself up. */
+/** Where and when the cluster backs itself up, and each volume that has no repository of its own. */
 export interface ClusterBackup extends Omit<
   Backup,
   "check" | "before" | "after" | "drill" | "pointInTime"
 > {
-  /** Which nodes may run restic. Such a node sees the join key. @default any node */
+  /** Which nodes may run restic for the cluster's own state. Such a node sees the join key. @default any node */
   readonly constraints?: readonly Constraint[];
 }
 

@@ -8,6 +8,7 @@ import type { FrameworkProps } from "./framework";
 import { warnOfClosedPorts } from "./closed-ports";
 import { generatedSecret } from "./passwords";
 import type { Host } from "./host";
+import type { SharedBackup } from "./inherited-backup";
 import { checked, isLate } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
@@ -119,10 +120,11 @@ export interface ClusterProps {
    */
   readonly trustedNetwork?: boolean;
   /**
-   * A restic repository for the cluster's state, join key and built images.
-   * @default none: only the voters keep backups of the state
+   * A restic repository for all volumes and databases, and for the cluster's state, join key and
+   * built images. With `false`, the data of volumes without a `backup` of their own may be lost.
+   * @default none: on servers, the plan refuses each volume that says nothing of its backup
    */
-  readonly backup?: ClusterBackup;
+  readonly backup?: ClusterBackup | false;
   /**
    * Raise it to replace the cluster's token, authority and keys in the next deploy. Tasks keep
    * running, and generated passwords stay.
@@ -150,6 +152,8 @@ export class Cluster extends DeployTarget {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
+  /** The settings that its volumes inherit. */
+  readonly backup: SharedBackup | false | undefined;
   protected readonly ground: Ground = this;
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly protection: Protection;
@@ -168,6 +172,7 @@ export class Cluster extends DeployTarget {
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
     this.protection = protectionOf(this.name, props);
+    this.backup = props.backup;
     this.logs = props.logs;
     this.prepare = props.prepare;
     this.isNetworkTrusted = props.trustedNetwork === true;

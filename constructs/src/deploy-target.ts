@@ -154,10 +154,9 @@ export abstract class DeployTarget extends SystemTarget {
     const props = inFull(`volume '${name}'`, written, volumeUnits);
     const scope = membershipOf(props);
     this.checkNew("volume", this.allVolumes, name, scope);
-    const volume = new DataVolume(this, idOf("volume", plain(name, scope), this.allVolumes), {
-      ...props,
-      ...this.placeOf(name, scope),
-    });
+    const id = idOf("volume", plain(name, scope), this.allVolumes);
+    const home = { backup: this.ground.backup, volumes: this.allVolumes };
+    const volume = new DataVolume(this, id, { ...props, ...this.placeOf(name, scope) }, home);
     this.allVolumes.push(volume);
     for (const node of this.allNodes) volume.dependOn(node);
     return volume;

@@ -1,6 +1,9 @@
 import { DeployTarget } from "./deploy-target";
 import type { Construct } from "./engine";
 import { generatedSecret } from "./passwords";
+import type { SharedBackup } from "./inherited-backup";
+import { backupUnits } from "./units";
+import { inFull, type Written } from "./written";
 import { checked } from "./late";
 import type { Ground } from "./members/ground";
 
@@ -27,6 +30,11 @@ export interface ExistingClusterProps {
    * @default none: the program cannot add data systems
    */
   readonly seed?: string;
+  /**
+   * A restic repository for this program's volumes and databases. With `false`, their data may be lost.
+   * @default none: on servers, the plan refuses each volume that says nothing of its backup
+   */
+  readonly backup?: Written<SharedBackup> | false;
 }
 
 /**
@@ -35,7 +43,8 @@ export interface ExistingClusterProps {
  */
 export class ExistingCluster extends DeployTarget {
   protected override readonly isShared = true;
-  protected readonly ground: Ground = {
+  protected readonly ground: Ground;
+  readonly #parts: Ground = {
     nodes: [],
     addService: (name, props) => this.addService(name, props),
     addJob: (name, props) => this.addJob(name, props),
@@ -52,6 +61,9 @@ export class ExistingCluster extends DeployTarget {
   /** @throws Error if `seed` is too short */
   constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
     super(scope, id, props);
+    const backup =
+      props.backup && inFull<SharedBackup>(`cluster '${this.name}'`, props.backup, backupUnits);
+    this.ground = { ...this.#parts, backup };
     this.#seed = checked(
       props.seed,
       (known) => known === undefined || known.length >= seedLeast,

@@ -24,7 +24,11 @@ export interface ImageOptions {
   readonly secrets?: Readonly<Record<string, string>>;
   /** Such as `linux/amd64` and `linux/arm64`. @default those of the nodes */
   readonly platforms?: readonly string[];
-  /** The Docker that builds, such as `ssh://me@builder`. @default that of the machine that deploys */
+  /**
+   * The Docker that builds, such as `ssh://me@builder`. With `"cluster"`, a node builds a folder of a
+   * few small text files.
+   * @default that of the machine that deploys
+   */
   readonly builder?: string;
   /**
    * Any text. When it changes, the image is built with fresh base images and without a cache.

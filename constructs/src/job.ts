@@ -1,3 +1,4 @@
+import type { DataVolume } from "./volume";
 import { given } from "./given";
 import { dependOn } from "./depend-on";
 import type { Duration } from "./duration";
@@ -35,6 +36,11 @@ export interface JobProps extends WorkloadProps {
    * @default false
    */
   readonly runOnDeploy?: boolean | Late;
+  /**
+   * With `runOnDeploy`: the deploy backs these volumes up before the run, and again after it.
+   * @default none
+   */
+  readonly backsUp?: readonly DataVolume[];
   /** How often a failed attempt is repeated. @default 0 */
   readonly retries?: number;
   /** The pause before the first retry. Each further pause is twice as long. @default 10 s */
@@ -154,6 +160,7 @@ function optional(props: JobProps): Partial<JobResourceConfig> {
     ...(startWithin && { startWithinMs: startWithin.toMilliseconds() }),
     ...(missedWithin && { missedWithinMs: missedWithin.toMilliseconds() }),
     ...given(props, "overlap", "missed", "mayRepeat", "yields", "everywhere", "runOnDeploy"),
+    ...(props.backsUp && { backsUp: props.backsUp.map(({ resource }) => resource.name) }),
     ...(keep && { keep: keepConfig(keep) }),
     ...(notify && { notify: notifyConfig(notify) }),
   };

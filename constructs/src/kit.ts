@@ -13,6 +13,7 @@ export { Health } from "./health";
 export type { CommandHealthOptions, HealthOptions, HttpHealthOptions } from "./health";
 export { Image } from "./image";
 export type { ImageOptions } from "./image";
+export type { SharedBackup } from "./inherited-backup";
 export { Job } from "./job";
 export type { JobProps } from "./job";
 export { checked, isLate, product } from "./late";
@@ -28,7 +29,7 @@ export { isRange, Load } from "./scale";
 export type { Range, Scale } from "./scale";
 export { defaultPort } from "./scope-name";
 export { Service } from "./service";
-export type { ServiceProps, StopCommand, SystemPart, Update } from "./service";
+export type { Content, ServiceProps, StopCommand, SystemPart, Update } from "./service";
 export { Size } from "./size";
 export type { SizeText } from "./size";
 export { jobUnits, memberUnits, volumeUnits } from "./units";
@@ -37,6 +38,7 @@ export type { Linkable, Usable } from "./uses";
 export { DataVolume } from "./volume";
 export type {
   Backup,
+  BackupTerms,
   DataVolumeProps,
   Drill,
   Interval,

@@ -327,6 +327,9 @@ describe("whatever Terraform knows only later", () => {
       rollback: false,
       revision: "r",
       formerImages: ["web:0"],
+      mayChangeImage: ["may-move"],
+      mayUpdate: ["fits"],
+      content: { kind: "database", name: "shop", within: "db", startEmpty: true },
       scratch: ["/cache"],
       rebalance: false,
       mayStop: { command: ["may"], timeoutMs: 1000 },
@@ -355,7 +358,7 @@ describe("whatever Terraform knows only later", () => {
   });
 
   it("may be in a job", () => {
-    const sample: Named<Omit<JobProps, "port" | "after" | "dependsOn" | "uses">> = {
+    const sample: Named<Omit<JobProps, "port" | "after" | "backsUp" | "dependsOn" | "uses">> = {
       ...workload(),
       name: "nightly",
       schedule: Schedule.cron("@daily"),
@@ -407,6 +410,7 @@ describe("whatever Terraform knows only later", () => {
       replaceAfter: hour,
       deleteAfter: hour,
       onNodeGone: "restore",
+      startEmpty: true,
       onDestroy: "delete",
       constraints: [Constraint.like("node", "n1")],
       snapshots: { every: hour, keep: 2 },

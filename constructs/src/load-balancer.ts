@@ -133,7 +133,7 @@ export interface LoadBalancerProps extends Limits {
    * @default true if it has HTTPS or serves domains, unless `instances` is set
    */
   readonly everywhere?: boolean | Late;
-  /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0" */
+  /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0.31" */
   readonly image?: string | Image;
   /** Share of processors of each instance. @default 0.5 */
   readonly cpus?: number;

@@ -62,6 +62,7 @@ export class Scope extends SystemTarget {
     this.#home = home;
     this.#ground = {
       scopeName: own.name,
+      backup: ground.backup,
       get nodes() {
         return ground.nodes;
       },

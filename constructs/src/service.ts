@@ -65,6 +65,18 @@ export interface SystemPart {
   readonly hasData?: boolean;
 }
 
+/** Named data that a service sets up within another, as a database is within PostgreSQL. */
+export interface Content {
+  /** In messages, such as `database`. */
+  readonly kind: string;
+  /** Its own name. */
+  readonly name: string;
+  /** The name of the service that has the data. */
+  readonly within: string;
+  /** It may take the place of another all the same. @default false */
+  readonly startEmpty?: boolean;
+}
+
 export interface ServiceProps extends WorkloadProps {
   /** For a system's services besides its `MemberSet`: plans then name the system. @default none */
   readonly system?: SystemPart;
@@ -74,6 +86,20 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly formerImages?: readonly string[];
+  /**
+   * With `formerImages`: a plan that changes the image runs this in an instance, as that is before the
+   * deploy. With the exit code 0 the service moves. With 1 it stays, and the plan shows the last line.
+   * @default only `formerImages` decides
+   */
+  readonly mayChangeImage?: readonly string[];
+  /**
+   * A plan that changes the service runs this in an instance. With the exit code 1 the plan refuses,
+   * and shows the last line.
+   * @default none
+   */
+  readonly mayUpdate?: readonly string[];
+  /** For a system's service: the plan refuses to replace this with data of another name. @default none */
+  readonly content?: Content;
   /** How many instances run. @default 1 */
   readonly instances?: number;
   /**
@@ -311,6 +337,7 @@ export class Service extends Workload implements Linkable {
     const { mayStop, beforeStop, dnsNames, problems, near, nodeEnv, system } = props;
     return {
       ...(system && { systemAttribute: system }),
+      ...given(props, "content", "mayChangeImage", "mayUpdate"),
       ...(mayStop && { mayStop: stopConfig(mayStop) }),
       ...(beforeStop && { beforeStop: stopConfig(beforeStop) }),
       ...(dnsNames && { dnsNames: this.namedChecks(dnsNames) }),

@@ -2,7 +2,7 @@
 import type { JobProps } from "./job";
 import type { MemberProps } from "./members/member-props";
 import type { ServiceProps } from "./service";
-import type { Backup, DataVolumeProps } from "./volume";
+import type { BackupTerms, DataVolumeProps } from "./volume";
 import type { WorkloadProps } from "./workload";
 import type { Units } from "./written";
 
@@ -31,7 +31,7 @@ export const jobUnits: Units<JobProps> = {
   notify: { lateAfter: "time" },
 };
 
-export const backupUnits: Units<Backup> = {
+export const backupUnits: Units<BackupTerms> = {
   memory: "size",
   every: "time",
   notify: jobUnits.notify,

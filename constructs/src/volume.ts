@@ -1,3 +1,4 @@
+import { type BackupHome, backupOf, type Place, sourceOf } from "./inherited-backup";
 import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { dependOn } from "./depend-on";
@@ -35,7 +36,10 @@ export interface Repository {
   readonly memory?: Size;
 }
 
-export interface Backup extends Repository, Pick<JobProps, "notify"> {
+export interface Backup extends Repository, Omit<BackupTerms, keyof Repository> {}
+
+/** Without `repository`, they change the cluster's `backup` for one volume. */
+export interface BackupTerms extends Partial<Repository>, Pick<JobProps, "notify"> {
   /** When a backup is taken. @default daily at midnight, UTC */
   readonly every?: Interval | Schedule;
   /** How many backups are kept. @default 28 */
@@ -51,9 +55,9 @@ export interface Backup extends Repository, Pick<JobProps, "notify"> {
   readonly after?: readonly string[];
   /**
    * Regularly restores the newest backup into a second copy, checks that copy, and discards it.
-   * @default no drills
+   * @default each week
    */
-  readonly drill?: Drill;
+  readonly drill?: Drill | false;
   /**
    * For authors of systems: the volume's program archives its log, so a restore can go to any time.
    * For PostgreSQL, set `pointInTime` of `addPostgres` instead.
@@ -75,7 +79,8 @@ export interface Drill {
   readonly timeout?: Duration;
 }
 
-export interface RestoreSource extends Repository {
+/** Without `repository`, it is the one into which this program backs that volume up. */
+export interface RestoreSource extends Partial<Repository> {
   /** The volume that was backed up. @default one with the same name */
   readonly volume?: string;
   /** The id of one of its backups. @default "latest" */
@@ -149,8 +154,17 @@ export interface DataVolumeProps {
   readonly renamedFrom?: string;
   /** Takes snapshots on its node, and keeps the newest. @default none */
   readonly snapshots?: { readonly every: Interval; readonly keep: number };
-  /** Saves it to a restic repository on a schedule. @default none */
-  readonly backup?: Backup;
+  /**
+   * Saves it to a restic repository on a schedule. With `false`, its data may be lost.
+   * @default the cluster's; without one, the plan refuses the volume on servers
+   */
+  readonly backup?: BackupTerms | false;
+  /**
+   * A new volume may start empty although it takes the place of another, or its repository has
+   * backups under its name.
+   * @default false
+   */
+  readonly startEmpty?: boolean;
   /**
    * A new volume starts with this backup: by default the latest of a volume with the same name.
    * @default it starts empty
@@ -170,28 +184,24 @@ export class DataVolume extends Construct {
   readonly name: string;
   readonly scopeName: string | undefined;
   readonly resource: VolumeResource;
+  /** Its own or the cluster's. undefined: it has none. @internal */
+  readonly backup: (Backup & Place) | undefined;
 
-  constructor(scope: Construct, id: string, config: DataVolumeProps & InCluster) {
+  /** @internal */
+  constructor(scope: Construct, id: string, config: DataVolumeProps & InCluster, home: BackupHome) {
     super(scope, id);
     this.name = checkedName("volume", config.name);
     this.scopeName = config.scopeName;
-    const {
-      size,
-      replaceAfter,
-      deleteAfter,
-      snapshots,
-      backup,
-      restoreFrom,
-      storage,
-      constraints = [],
-    } = config;
+    const { size, replaceAfter, deleteAfter, snapshots, storage, constraints = [] } = config;
+    const backup = (this.backup = backupOf(config, home));
+    const restoreFrom = sourceOf(config, backup, home);
     const volume = {
       name: this.name,
       ...given({ scope: this.scopeName }, "scope"),
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
-      ...given(config, "renamedFrom", "names", "essential"),
+      ...given(config, "renamedFrom", "names", "essential", "startEmpty"),
       ...fillConfig(this, config),
       ...(storage && { storage: storage.storageName }),
       ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
@@ -201,6 +211,7 @@ export class DataVolume extends Construct {
         snapshots: { everyMs: durationOf(snapshots.every).toMilliseconds(), keep: snapshots.keep },
       }),
       ...(backup && { backup: backupConfig(backup) }),
+      ...((config.backup ?? home.backup) === false && { withoutBackup: true }),
       ...(restoreFrom && {
         restoreFrom: {
           ...repositoryConfig(restoreFrom),
@@ -228,17 +239,17 @@ function fillConfig(scope: Construct, { name, fillFrom }: DataVolumeProps & InCl
   return fillFrom === undefined ? {} : { fillFrom: literal(fromStack(scope, fillFrom)) };
 }
 
-function repositoryConfig(place: Repository) {
+function repositoryConfig(place: Place) {
   const { repository, password, memory } = place;
   return {
     repository,
     password,
-    ...given(place, "credentials", "image"),
+    ...given(place, "subfolder", "credentials", "image"),
     ...(memory && { memoryMib: memory.toMebibytes() }),
   };
 }
 
-export function backupConfig(backup: Backup): VolumeBackup {
+export function backupConfig(backup: Backup & Place): VolumeBackup {
   const { every, notify, drill } = backup;
   return {
     ...repositoryConfig(backup),

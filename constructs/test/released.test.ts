@@ -22,10 +22,11 @@ it.each(Object.entries(manual))(
     const before = Object.entries(released[title]!);
     // Terraform would destroy a resource whose address is missing.
     expect(before.filter(([address]) => !today.has(address))).toEqual([]);
-    // A changed default belongs into `former` of default-images.ts.
+    // A changed default belongs into `former` of default-images.ts, unless it only brings fixes.
+    const seriesOf = (image: unknown) => String(image).replace(/(:\d+\.\d+)\.\d+/, "$1");
     const moved = before.filter(([address, old]) => {
       const { image, former_images: former = [] } = today.get(address) ?? {};
-      return old !== "" && ![image, former].flat().includes(old);
+      return old !== "" && ![image, former].flat().map(seriesOf).includes(seriesOf(old));
     });
     expect(moved).toEqual([]);
   },

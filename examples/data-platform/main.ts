@@ -13,7 +13,7 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
 const image = (name: string): string => `${lab.registry}/${name}`;
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", { voters: 5 });
+const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", { voters: 5, backup: false });
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );
@@ -24,7 +24,7 @@ const disposable = { onDestroy: "delete", deleteAfter: "0s" } as const;
 const size = "600MiB";
 
 // Each has three members. Without `image`, each runs a public image.
-const db = cluster.addPostgres("db", { image: image("covey-postgres:2"), size, ...disposable });
+const db = cluster.addPostgres("db", { image: image("covey-postgres:3"), size, ...disposable });
 const bus = cluster.addRabbitMQ("bus", { image: image("covey-rabbitmq:2"), size, ...disposable });
 const zookeeper = cluster.addZooKeeper("zk", {
   image: image("covey-zookeeper:1"),

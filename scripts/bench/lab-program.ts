@@ -8,7 +8,7 @@ export function clusterOfLab(app: App, stack: string): Cluster {
   const { hosts, keyFile: privateKeyFile } = JSON.parse(process.env["LAB"] ?? "") as Lab["state"];
   // Ports of this machine that lead to the hosts' sshd.
   const ports = JSON.parse(process.env["SSH_PORTS"] ?? "[]") as readonly number[];
-  const cluster = new Cluster(new TerraformStack(app, stack), "lab", { voters: 3 });
+  const cluster = new Cluster(new TerraformStack(app, stack), "lab", { voters: 3, backup: false });
   cluster.addNodes(
     "node",
     hosts.map(({ address, hostKey }, index) => {

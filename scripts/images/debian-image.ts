@@ -7,7 +7,6 @@ import { dockerSocket } from "../paths";
 import { ensureMmdebstrap } from "./mmdebstrap";
 
 const label = "covey.made-from";
-const suite = "bookworm";
 const docker = ["-H", `unix://${dockerSocket}`];
 const buildDeadlineMs = 600_000;
 
@@ -16,6 +15,8 @@ export interface DebianImage {
   readonly name: string;
   /** The files that describe the image, which is rebuilt when one of them changes. */
   readonly describedIn: readonly string[];
+  /** Default: `bookworm`, which is Debian 12. */
+  readonly suite?: string;
   readonly packages: readonly string[];
   /** Removed after the installation; below `/usr/bin`. */
   readonly unused?: readonly string[];
@@ -42,7 +43,7 @@ export async function ensureDebianImage(
   image: DebianImage,
   say: (line: string) => void,
 ): Promise<string> {
-  const { name } = image;
+  const { name, suite = "bookworm" } = image;
   const wanted = hashOf([__filename, ...image.describedIn]).slice(0, 12);
   const format = `{{index .Config.Labels "${label}"}}`;
   const seen = await attempt("docker", [...docker, "image", "inspect", "-f", format, name]);

@@ -1,9 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { mendedPostgres } from "../../constructs/src/systems/default-images";
 import { run } from "../command";
-import { cacheDir } from "../paths";
+import { cacheDir, dockerSocket, repository } from "../paths";
 import { ensureDebianImage } from "./debian-image";
-import { condaPrefix, ensureSystemImage } from "./system-image";
+import { condaPrefix, ensureSystemImage, slimDebian } from "./system-image";
 
 type Say = (line: string) => void;
 
@@ -30,19 +31,58 @@ const layOut = [
   "usermod --append --groups root postgres",
 ];
 
-/** Replaces Spilo, with its layout and environment: Patroni 4, and PostgreSQL 15, 16 and 18. */
-export async function ensurePostgresImage(say: Say): Promise<string> {
-  // Two versions from conda-forge cannot share a prefix.
-  const sixteen = await ensureSystemImage(
+/** Two versions from conda-forge cannot share a prefix, and Debian has no release with this one. */
+function ensureSixteen(say: Say): Promise<string> {
+  const image = { name: "covey-postgres-16:1", describedIn, users: [], instructions: [] };
+  return ensureSystemImage({ ...image, condaPackages: ["postgresql=16"] }, say);
+}
+
+/**
+ * Replaces the base of Covey's own image. Its apt reads Debian's builds of the recipe's packages from a
+ * folder, in place of all sources, so that a lab's host can build without a network.
+ */
+export async function ensurePostgresBase(say: Say): Promise<string> {
+  const sources = join(__dirname, "postgres");
+  return ensureSystemImage(
     {
-      name: "covey-postgres-16:1",
-      describedIn,
+      name: "covey-postgres-base:1",
+      describedIn: [...describedIn, join(sources, "gather.sh"), join(sources, "apt.conf")],
+      base: slimDebian,
       users: [],
-      condaPackages: ["postgresql=16"],
-      instructions: [],
+      files: { [sources]: "/sources" },
+      instructions: [
+        `COPY --from=${await ensureSixteen(say)} ${condaPrefix} /sixteen${condaPrefix}`,
+        "RUN sh /sources/gather.sh",
+        `FROM ${slimDebian.name}`,
+        "COPY --from=0 /debs /debs",
+        "COPY --from=0 /sources/apt.conf /etc/apt/apt.conf.d/99stand-in",
+        // Debian gets PostgreSQL's security fixes later than PostgreSQL's own repository.
+        "ENV ALLOW_OLD_VERSION=1",
+      ],
     },
     say,
   );
+}
+
+/** Covey's own image, as a node would build it, for tests that have no time for that build. */
+export async function ensurePostgresImage(say: Say): Promise<string> {
+  return buildPostgresOn(await ensurePostgresBase(say), "covey-postgres:3");
+}
+
+export async function buildPostgresOn(base: string, name: string): Promise<string> {
+  const recipe = join(repository, "constructs/src/systems/postgres/image/program/postgres");
+  const args = [`BASE=${base}`, `VERSIONS=${mendedPostgres.versions.join(" ")}`];
+  const options = ["--force-rm", "--network=host", ...args.map((one) => `--build-arg=${one}`)];
+  // Docker's cache knows whether the recipe or its base has changed.
+  await run("docker", ["-H", `unix://${dockerSocket}`, "build", ...options, "-t", name, recipe], {
+    deadlineMs: 900_000,
+  });
+  return name;
+}
+
+/** Replaces Spilo, the default of 0.5.0, with its layout and environment: Patroni 4, and PostgreSQL 15, 16 and 18. */
+export async function ensureSpiloImage(say: Say): Promise<string> {
+  const sixteen = await ensureSixteen(say);
   return ensureSystemImage(
     {
       name: "covey-postgres:2",

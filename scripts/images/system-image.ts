@@ -5,7 +5,7 @@ import { attempt, run } from "../command";
 import { installFromCondaForge } from "../conda-forge";
 import { hashOf } from "../hash";
 import { dockerSocket } from "../paths";
-import { ensureDebianImage } from "./debian-image";
+import { type DebianImage, ensureDebianImage } from "./debian-image";
 
 type Say = (line: string) => void;
 
@@ -24,6 +24,15 @@ const base = {
   changes: ['CMD ["sh"]'],
 };
 
+/** As Docker Hub's `debian:13-slim`, on which some official images are built. */
+export const slimDebian = {
+  name: "covey-debian-13:1",
+  describedIn: [__filename],
+  suite: "trixie",
+  packages: ["tzdata"],
+  changes: ['CMD ["sh"]'],
+};
+
 /** A user and a group of the same name, both with the number that the official image gives them. */
 interface User {
   readonly name: string;
@@ -36,6 +45,8 @@ export interface SystemImage {
   readonly name: string;
   /** The files that describe the image, which is rebuilt when one of them or of `files` changes. */
   readonly describedIn: readonly string[];
+  /** Default: a Debian 12 with `ps` and the public authorities. */
+  readonly base?: DebianImage;
   /** Java 17 is the first layer, so that a host pulls it once for all images that have it. */
   readonly hasJava?: boolean;
   /** They exist before the packages do, which would otherwise choose numbers of their own. */
@@ -56,7 +67,7 @@ export async function ensureSystemImage(image: SystemImage, say: Say): Promise<s
   const format = `{{index .Config.Labels "${label}"}}`;
   const seen = await attempt("docker", [...docker, "image", "inspect", "-f", format, name]);
   if (seen.stdout.trim() === wanted) return name;
-  await ensureDebianImage(base, say);
+  await ensureDebianImage(image.base ?? base, say);
   say(`building image ${name} from packages (a few minutes)`);
   const work = mkdtempSync(join(tmpdir(), "covey-image-"));
   try {
@@ -83,7 +94,7 @@ export async function ensureSystemImage(image: SystemImage, say: Say): Promise<s
 function dockerfile(image: SystemImage): string {
   const { users, debianPackages = [], condaPackages = [], files = {} } = image;
   return [
-    `FROM ${base.name}`,
+    `FROM ${(image.base ?? base).name}`,
     ...(image.hasJava === true ? [installDebian(["default-jre-headless"])] : []),
     ...users.map(addUser),
     ...(debianPackages.length === 0 ? [] : [installDebian(debianPackages)]),

@@ -1,13 +1,13 @@
-import { condaPrefix, ensureSystemImage, type SystemImage } from "./system-image";
+import { condaPrefix, ensureSystemImage, slimDebian, type SystemImage } from "./system-image";
 
-/** The official image is a slim Debian: it has `sh` and the package perl-base, but no `ps`. */
+/** The official image is a slim Debian 13: it has `sh` and the package perl-base, but no `ps`. */
 const image: SystemImage = {
   name: "covey-valkey:1",
   describedIn: [__filename],
+  base: slimDebian,
   users: [{ name: "valkey", id: 999, home: "/home/valkey" }],
   condaPackages: ["valkey-server=9.1"],
   instructions: [
-    "RUN dpkg --purge --force-depends procps perl perl-modules-5.36 libperl5.36",
     `RUN ln -s ${condaPrefix}/bin/valkey-* ${condaPrefix}/bin/redis-* /usr/local/bin`,
     "RUN install --directory --owner valkey --group valkey /data",
     "WORKDIR /data",

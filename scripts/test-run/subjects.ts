@@ -323,7 +323,7 @@ export const subjects: readonly Subject[] = [
   {
     sources: system("postgres"),
     tests:
-      "postgres postgres-members postgres-databases postgres-drivers postgres-care data-safety-current point-in-time worst-days",
+      "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time worst-days",
   },
   {
     sources: [

@@ -2,6 +2,7 @@
  * A new user imports the compose project in compose-shop/ and deploys it, unedited, to three hosts.
  * It has a built app, a migration, PostgreSQL, Redis, and nginx with a mounted file.
  */
+import { defaultImageTable } from "../../constructs/src/systems/default-images";
 import { copyFileSync, cpSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -46,7 +47,7 @@ beforeAll(async () => {
   });
   lab = new Lab(join(user.home, "../lab"));
   const images = {
-    "haproxy:3.0": await ensureHaproxyImage(quiet),
+    [defaultImageTable.haproxy.image]: await ensureHaproxyImage(quiet),
     "postgres:15": await ensurePlainPostgresImage(quiet),
     "redis:7": await ensureRedisImage(quiet),
     "nginx:stable": await ensureNginxImage(quiet),

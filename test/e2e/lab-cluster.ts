@@ -1,7 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import * as today from "@covey/constructs";
+import { BuiltImage } from "../../constructs/src/image";
 import type { Cluster, ClusterProps, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { errorMessage } from "../../agent/src/model/error-message";
@@ -39,7 +40,7 @@ export interface LabClusterOptions {
   readonly network?: ClusterProps["network"];
   /** @default the cluster's */
   readonly prepare?: boolean;
-  /** @default none */
+  /** @default false: only volumes with a `backup` of their own have one */
   readonly backup?: ClusterProps["backup"];
   /** @default none */
   readonly notify?: ClusterProps["notify"];
@@ -109,6 +110,14 @@ export class LabCluster {
         ...(attributes && { attributes: attributes(name) }),
       });
     program(cluster, this.#constructs);
+    // Such a path begins in the stack's folder, and this lab runs Terraform in another one.
+    for (const one of cluster.node.findAll())
+      if (one instanceof BuiltImage)
+        one.resource.folder = resolve(
+          this.#folder,
+          "out/stacks/lab",
+          one.resource.folderInput ?? "",
+        );
     const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };
     this.project.write(resource);
   }
@@ -119,7 +128,8 @@ export class LabCluster {
     return {
       name: "lab",
       voters,
-      ...given(this.options, "secretsVersion", "backup", "notify", "logs"),
+      backup: this.options.backup ?? false,
+      ...given(this.options, "secretsVersion", "notify", "logs"),
       ...given(this.options, "encryption", "network", "prepare"),
       ...(firewall !== undefined && { firewall }),
     };

@@ -1,10 +1,11 @@
+import { defaultImageTable } from "../../constructs/src/systems/default-images";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { attempt, run } from "../../scripts/command";
 import { coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
-import { ensureUnwarnedPostgresImage } from "../../scripts/images/postgres-variants";
+import { ensurePostgresBase } from "../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
 import { Lab } from "../../scripts/lab/lab";
@@ -87,8 +88,8 @@ export class TutorialReader {
     if (findProgram("psql") === undefined) await installPackages(["postgresql-client"]);
     await ensureCaddy();
     this.#images = {
-      "haproxy:3.0": await ensureHaproxyImage(quiet),
-      "ghcr.io/zalando/spilo-18:4.1-p2": await ensureUnwarnedPostgresImage(quiet),
+      [defaultImageTable.haproxy.image]: await ensureHaproxyImage(quiet),
+      [defaultImageTable.postgres.image]: await ensurePostgresBase(quiet),
       "restic/restic:0.18.1": await ensureResticImage(quiet),
     };
     await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib, cloud });

@@ -31,6 +31,14 @@ export class RowWriter {
     return confirmed.filter((row) => !stored.includes(row));
   }
 
+  /** The longest time between two confirmed commits since that moment, in seconds. */
+  async longestPause(since: Date): Promise<number> {
+    const logs = `docker logs --timestamps --since ${since.toISOString()} writer 2>/dev/null`;
+    const lines = (await this.place.lab.host("h1").shell(logs)).trim().split("\n");
+    const times = [since.getTime(), ...lines.map((line) => Date.parse(line.split(" ")[0] ?? ""))];
+    return Math.max(...times.slice(1).map((ms, index) => ms - (times[index] ?? ms))) / 1000;
+  }
+
   /** The container is no task, so no deploy replaces it. It finds the primary by the cluster's DNS. */
   #withPsql(script: string, options = "--rm"): Promise<string> {
     const host = this.place.lab.host("h1");

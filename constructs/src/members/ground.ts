@@ -1,3 +1,4 @@
+import type { SharedBackup } from "../inherited-backup";
 import type { Job, JobProps } from "../job";
 import type { Node } from "../node";
 import type { Service, ServiceProps } from "../service";
@@ -9,6 +10,8 @@ export interface Ground {
   readonly scopeName?: string;
   /** The nodes that were added so far. Count them in a validation, when all are there. */
   readonly nodes: readonly Node[];
+  /** The settings that a volume inherits, unless its `backup` is false or has a repository. */
+  readonly backup?: SharedBackup | false | undefined;
   addVolume(name: string, props: DataVolumeProps): DataVolume;
   addService(name: string, props: ServiceProps): Service;
   addJob(name: string, props: JobProps): Job;
@@ -25,6 +28,7 @@ export interface Ground {
 export function forSystems(ground: Ground): Ground {
   return {
     ...(ground.scopeName !== undefined && { scopeName: ground.scopeName }),
+    backup: ground.backup,
     get nodes() {
       return ground.nodes;
     },

@@ -121,8 +121,9 @@ export class MemberSet {
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
     this.#hasNames = volume.names === true;
     this.volume = cluster.addVolume(name, {
+      ...(definition.disposable && { backup: false }),
       ...volume,
-      ...given(props, "size", ...volumeProps),
+      ...given(props, "size", "startEmpty", ...volumeProps),
       ...(formerVolume !== undefined && { renamedFrom: formerVolume }),
       members: this.members,
     });
@@ -168,12 +169,13 @@ export class MemberSet {
   #serviceProps(props: MemberProps, definition: MemberDefinition): ServiceProps {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
-    const { passwords: _passwords, after: _after, formerImages, ...withOwn } = more;
+    const { passwords: _passwords, after: _after, formerImages, mayChangeImage, ...withOwn } = more;
     const { chosenPorts, checkCopy, afterBackup, ...service } = withOwn;
     return {
       killGraceMs: 60_000,
       ...service,
-      ...(formerImages && props.image === undefined && { formerImages }),
+      ...(props.image === undefined &&
+        given({ formerImages, mayChangeImage }, "formerImages", "mayChangeImage")),
       ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
       instances: this.members,
       volumes: [this.volume.at(dataAt)],

@@ -6,6 +6,12 @@ import type { SystemPart } from "../service";
 export interface RenameProps {
   /** The system's former name. It takes over that one's data. @default none */
   readonly renamedFrom?: string;
+  /**
+   * It may start empty although it takes the place of another system of its kind, or its repository
+   * has backups under its name.
+   * @default false
+   */
+  readonly startEmpty?: boolean;
 }
 
 /** The props of a system whose data contains its first name for good. */

@@ -45,7 +45,7 @@ const table = {
   },
   nodejs: {
     usedBy: "Ceph's coordinator",
-    image: "node:24-slim",
+    image: "node:24.24.0-slim",
     platforms: both,
     reviewed: "2026-12-31",
   },
@@ -65,10 +65,18 @@ const table = {
     ],
   },
   postgres: {
-    usedBy: "PostgreSQL",
-    image: "ghcr.io/zalando/spilo-18:4.1-p2",
+    usedBy: "PostgreSQL, as the base of its image",
+    image: "debian:13.8-slim",
     platforms: both,
-    reviewed: "2026-12-31",
+    reviewed: "2027-01-05",
+    former: [
+      {
+        image: "ghcr.io/zalando/spilo-18:4.1-p2",
+        platforms: both,
+        upgrade:
+          "The data moves by itself, unless it uses an extension or a collation that the plan then names. See docs/systems/postgres-versions.md.",
+      },
+    ],
   },
   rabbitmq: {
     usedBy: "RabbitMQ",
@@ -98,9 +106,9 @@ const table = {
   },
   valkey: {
     usedBy: "Valkey",
-    image: "valkey/valkey:9.1.2",
+    image: "valkey/valkey:9.1.4",
     platforms: both,
-    reviewed: "2027-01-03",
+    reviewed: "2027-01-05",
   },
   zookeeper: {
     usedBy: "ZooKeeper",
@@ -111,9 +119,9 @@ const table = {
   // Programs in HCL get the next two defaults too, so the provider's schemas repeat them.
   haproxy: {
     usedBy: "load balancers",
-    image: "haproxy:3.0",
+    image: "haproxy:3.0.31",
     platforms: both,
-    reviewed: "2026-12-31",
+    reviewed: "2027-01-05",
   },
   restic: {
     usedBy: "backups",

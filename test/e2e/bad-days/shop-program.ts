@@ -17,6 +17,7 @@ const server = { port: 80, cpus: 0.5 };
 function addProduction(): void {
   const cluster = new Cluster(stack, "lab", {
     voters: 3,
+    backup: false,
     firewall: { allow: [settings.witness] },
     network: { isolation: "enforce" },
   });

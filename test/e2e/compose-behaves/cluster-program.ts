@@ -24,6 +24,7 @@ function synthesize(names: readonly string[]): void {
   new CoveyProvider(stack, "covey");
   const cluster = new Cluster(stack, "lab", {
     voters: 1,
+    backup: false,
     // Isolation shows that the imported links are all that a project needs.
     ...(hasNetwork ? { network: { isolation: "enforce" as const } } : { encryption: false }),
   });

@@ -1,4 +1,5 @@
 /** Uses the Docker of a lab's host from this machine. */
+import { defaultImageTable } from "../../../constructs/src/systems/default-images";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../../../scripts/command";
@@ -18,7 +19,11 @@ export function docker(host: LabHost, ...words: string[]): Promise<string> {
 /** Gives all hosts the images of images/Dockerfile, and that of the load balancer. */
 export async function supplyImages(lab: Lab, builder: LabHost, scratch: string): Promise<void> {
   const haproxy = await ensureHaproxyImage(() => undefined);
-  await standInForImages(lab, { "haproxy:3.0": haproxy, "busybox:1": demoImage }, scratch);
+  await standInForImages(
+    lab,
+    { [defaultImageTable.haproxy.image]: haproxy, "busybox:1": demoImage },
+    scratch,
+  );
   const folder = join(__dirname, "images");
   const stages = readFileSync(join(folder, "Dockerfile"), "utf8").match(/(?<= AS )\w+$/gm) ?? [];
   const bases = [`--build-arg=BUSYBOX=${demoImage}`, `--build-arg=DEBIAN=${haproxy}`];

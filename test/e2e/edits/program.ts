@@ -29,7 +29,7 @@ const downAfter = covey.Duration.hours(2);
 export function writeProduction(stack: Construct, shop: Shop, ground: Ground): void {
   const { scopes, clusterId, order } = shop.layout;
   const scope = scopes.reduce((outer, id) => new Construct(outer, id), stack);
-  const cluster = new Cluster(scope, clusterId, { name: "shop", voters: 3 });
+  const cluster = new Cluster(scope, clusterId, { name: "shop", voters: 3, backup: false });
   const random = new SeededRandom(order);
   const nodes = hosts.map((host) => () => {
     cluster.addNode(shop.names[host], hostOf(ground, host), {
@@ -43,7 +43,7 @@ export function writeProduction(stack: Construct, shop: Shop, ground: Ground): v
 
 /** Another cluster, with an image of the same name from the same folder. */
 export function writeStaging(stack: Construct, shop: Shop, ground: Ground): void {
-  const cluster = new Cluster(stack, "staging", { voters: 1 });
+  const cluster = new Cluster(stack, "staging", { voters: 1, backup: false });
   cluster.addNode("h4", hostOf(ground, "h4"));
   cluster.addService("web", {
     image: Image.build(ground.folder, { name: shop.names.image, args: { STAGE: "staging" } }),

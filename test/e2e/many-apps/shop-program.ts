@@ -5,6 +5,7 @@ import { hosts, https } from "./servers";
 const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "acme"), "acme", {
   voters: 3,
+  backup: false,
   network: { isolation: "enforce" },
 });
 cluster.addNodes("node", hosts);

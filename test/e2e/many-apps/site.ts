@@ -8,7 +8,7 @@ import { connect } from "node:tls";
 import { defaultImageTable } from "../../../constructs/src/systems/default-images";
 import { coveyCli } from "../../../scripts/covey";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
-import { ensureUnwarnedPostgresImage } from "../../../scripts/images/postgres-variants";
+import { ensurePostgresBase } from "../../../scripts/images/postgres-image";
 import { ensureValkeyImage } from "../../../scripts/images/valkey-image";
 import { AcmeServer, ensureCaddy } from "../../../scripts/lab/acme-server";
 import { Lab } from "../../../scripts/lab/lab";
@@ -59,7 +59,7 @@ export class Site {
 
   async up(): Promise<void> {
     const images = {
-      [defaultImageTable.postgres.image]: await ensureUnwarnedPostgresImage(quietly),
+      [defaultImageTable.postgres.image]: await ensurePostgresBase(quietly),
       [defaultImageTable.valkey.image]: await ensureValkeyImage(quietly),
       [defaultImageTable.haproxy.image]: await ensureHaproxyImage(quietly),
     };

@@ -162,3 +162,43 @@ it("every page answers at the end, with its data", async () => {
   await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));
   expect(await reader.type(`npx ${engine} diff`)).toContain("No changes.");
 });
+
+describe("on a day of losses", () => {
+  const backUp = async (): Promise<void> => {
+    for (const name of ["db", "files", "repositories"])
+      await reader.type(`npx covey run backup-${name}`);
+  };
+
+  it("a wrong DELETE in Redmine is undone to the second", async () => {
+    await backUp();
+    await add("after-the-last-backup");
+    const time = await reader.type("sleep 1; date -u +%FT%TZ");
+    await reader.type("npx covey exec db psql redmine -c 'delete from issues'");
+    await reader.type(`npx covey volumes restore db --time ${time.trim()}`);
+    await waitToPass("the restored issues", settles, expectPages);
+  });
+
+  it("after all servers are erased, a deploy refuses to start on empty data", async () => {
+    await add("before-the-loss");
+    await backUp();
+    await reader.type("npx covey backup");
+    await Promise.all(reader.servers.map(({ name }) => reader.reinstall(name)));
+    await reader.type("mkdir ~/aside && mv terraform.shop.tfstate* ~/aside");
+    await reader.type("cp main.ts ~/aside && sed -i 's/Image.build([^)]*)/\"unused:1\"/' main.ts");
+    const said = await project
+      .deploy()
+      .catch((error: unknown) => errorMessage((error as Error).cause));
+    expect(said).toMatch(/would start empty, but its repository has its data[^]*restoreFrom/);
+    expect(await reader.covey.json("volumes")).toEqual([]);
+    await reader.type(`npx ${engine} destroy --auto-approve && cp ~/aside/main.ts .`);
+  });
+
+  it("covey rebuild brings back every row and upload", async () => {
+    await reader.type("npx covey rebuild --yes");
+    await project.deploy();
+    await reader.type("npx covey restore --resume-jobs");
+    await waitToPass("both applications", settles, expectPages);
+    const [first = ""] = addresses();
+    await Promise.all([redmine.download(first), gitea.download(first)]);
+  });
+});

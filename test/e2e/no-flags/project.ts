@@ -20,7 +20,16 @@ export class Project {
     await reader.type(`npx covey init ${addresses.map((one) => `root@${one}`).join(" ")}`);
     const { directory } = new AcmeServer(reader.lab.host("h4"));
     const https = { directory, directoryCa: await reader.type("cat ~/root.crt") };
-    this.write("lab.json", JSON.stringify({ addresses, domains, https } satisfies LabFacts));
+    const repository = {
+      repository: `sftp:root@${reader.lab.host("h4").address}:/tmp/backups`,
+      password: "a password of one's own",
+      credentials: {
+        SSH_KEY: await reader.type("cat ~/.ssh/id_ed25519"),
+        SSH_KNOWN_HOSTS: await reader.type("cat ~/.ssh/known_hosts"),
+      },
+    };
+    const facts: LabFacts = { addresses, domains, https, repository };
+    this.write("lab.json", JSON.stringify(facts));
     this.write("lab.ts", asUserWrites("lab.ts"));
     this.write("main.ts", asUserWrites("tracker-program.ts"));
     await this.release("redmine", "ENV RELEASE=1");

@@ -1,9 +1,12 @@
 import { Cluster, Image } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
-import { domains, hosts, https } from "./lab";
+import { domains, hosts, https, repository } from "./lab";
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "shop"), "shop", { voters: 3 });
+const cluster = new Cluster(new TerraformStack(app, "shop"), "shop", {
+  voters: 3,
+  backup: repository,
+});
 cluster.addNodes("node", hosts);
 cluster.addLoadBalancer("front", { https });
 

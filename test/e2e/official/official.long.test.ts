@@ -3,7 +3,7 @@ import type { DefaultImageName } from "../../../constructs/src/systems/default-i
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { ensureCephImage, ensureNodeJsImage } from "../../../scripts/images/ceph-image";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
-import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
+import { buildPostgresOn, ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
@@ -52,9 +52,11 @@ class OfficialSite extends Site {
     const pulled = images.find(({ name }) => name === replaced.get(ensure));
     if (!pulled) throw new Error(`${system} needs an image that --official has not pulled`);
     const local = `official/${pulled.name}:${process.pid}`;
-    await docker("tag", pulled.source, local);
+    // This build takes PostgreSQL's own repository, as a user's does.
+    if (pulled.name === "postgres") await buildPostgresOn(pulled.source, local);
+    else await docker("tag", pulled.source, local);
+    this.brought.add((await docker("image", "inspect", "-f", layersFormat, local)).trim());
     await this.lab.push(local).finally(() => docker("rmi", local));
-    this.brought.add((await docker("image", "inspect", "-f", layersFormat, pulled.source)).trim());
     return this.image(local);
   }
 }

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { describeWith } from "../../../agent/test/needs";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
-import { ensureUnwarnedPostgresImage } from "../../../scripts/images/postgres-variants";
+import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { PowerSwitch } from "../../../scripts/lab/power-switch";
 import { binDir, repository } from "../../../scripts/paths";
@@ -105,7 +105,7 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
   }
 
   beforeAll(async () => {
-    const images = [await ensureUnwarnedPostgresImage(say), await ensureHaproxyImage(say)] as const;
+    const images = [await ensurePostgresImage(say), await ensureHaproxyImage(say)] as const;
     await place.up(3, images);
     await power.start();
     place.project.deadlineMs = 600_000;

@@ -9,7 +9,7 @@ import { Duration, Health, Image, Schedule, Size } from "@covey/constructs";
 import type * as views from "../../../agent/src/contract/index";
 import { describeWith } from "../../../agent/test/needs";
 import { attempt, run } from "../../../scripts/command";
-import { ensureUnwarnedPostgresImage } from "../../../scripts/images/postgres-variants";
+import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
@@ -108,7 +108,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
 
   beforeAll(async () => {
     images.restic = await ensureResticImage(() => undefined);
-    images.postgres = await ensureUnwarnedPostgresImage(() => undefined);
+    images.postgres = await ensurePostgresImage(() => undefined);
     await cluster.up(3, Object.values(images));
     fs.mkdirSync(folder);
     fs.writeFileSync(join(folder, "Dockerfile"), `FROM ${demoImage}\nCOPY big index.html /www/\n`);

@@ -1,9 +1,7 @@
 /** PostgreSQL on one host: a user follows the warning of missing security fixes, and the refusal of an import. */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { type PostgresProps, Size } from "@covey/constructs";
-import { App } from "cdktf";
-import { BuiltImage } from "../../../constructs/src/image";
 import { attempt, run } from "../../../scripts/command";
 import { ensureUnmendedPostgresImage } from "../../../scripts/images/postgres-variants";
 import { projectEnvironment } from "../../../scripts/project-environment";
@@ -25,10 +23,6 @@ function deploy(more: PostgresProps = {}) {
     const small = { members: 1, size: Size.mebibytes(600), form: "directory" } as const;
     const db = cluster.addPostgres("db", { image, ...small, ...more });
     for (const name of ["shop", "blog"]) db.addDatabase(name);
-    // The path begins in the stack's folder, and this lab runs Terraform in another one.
-    const stack = join(App.of(cluster).outdir, "stacks", "lab");
-    for (const { resource } of cluster.node.findAll().filter((one) => one instanceof BuiltImage))
-      resource.folder = resolve(stack, resource.folderInput ?? "");
   });
 }
 

@@ -7,7 +7,6 @@ import {
   ensureOldPostgresImage,
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
-import { ensurePgvectorImage } from "../../../scripts/images/postgres-variants";
 import { repository } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { definitionOf, keeperOf, PostgresMembers, patience } from "./postgres-members";
@@ -235,7 +234,7 @@ describe.each([18, 15])("a dump from another server, in PostgreSQL %d", (version
   };
 
   beforeAll(async () => {
-    image = await ensurePgvectorImage(() => undefined);
+    image = await ensurePostgresImage(() => undefined);
     await db.up();
     await db.start(0, definitionOf({ image, members: 1, version }));
     await db.ready(0);

@@ -5,6 +5,7 @@ import { run } from "../../../scripts/command";
 import {
   ensureOldPostgresImage,
   ensurePostgresImage,
+  ensureSpiloImage,
 } from "../../../scripts/images/postgres-image";
 import { lastRelease, releasedConstructs } from "../../../scripts/released";
 import { waitFor } from "../../../scripts/wait";
@@ -180,7 +181,7 @@ describe("a database of the last release", () => {
     for (const member of all) await db.start(member, old);
     await db.ready(...all);
     await write();
-    const image = await ensurePostgresImage(() => undefined);
+    const image = await ensureSpiloImage(() => undefined);
     const next = definitionOf({ image, parameters: { max_connections: "150" } });
     for (const member of [2, 1, 0]) {
       await db.replace([member], next);
@@ -217,7 +218,7 @@ describe("a switchover between two members", () => {
   let two: Definition;
 
   beforeAll(async () => {
-    const image = await ensurePostgresImage(() => undefined);
+    const image = await ensureSpiloImage(() => undefined);
     two = definitionOf({ image, members: 2, parameters: { wal_level: "logical" } });
     await begin();
     for (const member of [0, 1]) await db.start(member, two);

@@ -93,13 +93,16 @@ function member(layout: Layout, files: readonly string[], door: number, settings
 
 export function addMonitors(cluster: Ground, layout: Layout, coordinators: Service): MemberSet {
   const own = member(layout, ["monitor.py", "health.py"], ports.monitorDoor);
-  const props = { ...given(layout.props, ...keptProps, "renamedFrom"), members: layout.monitors };
+  const props = {
+    ...given(layout.props, ...keptProps, "renamedFrom", "startEmpty"),
+    members: layout.monitors,
+  };
   return new MemberSet(cluster, `${layout.ceph.name}-mon`, props, {
     ...own,
     members: { default: 3, most: 5 },
     cpus: 0.25,
     memory: Size.gibibytes(1),
-    volume: { size: Size.gibibytes(2), names: true },
+    volume: { size: Size.gibibytes(2), names: true, backup: false },
     sharedPorts: [...ports.monitor, ports.monitorDoor],
     secrets: { ...own.secrets, "ceph-volumes-key": layout.ofVolumes.key },
     after: [coordinators],
@@ -131,7 +134,7 @@ export function addOsds(
     node === undefined
       ? given(layout.props, ...keptProps, "size")
       : { ...given(layout.props, "form"), constraints: [Constraint.cluster("node", node)] };
-  const all = { ...props, ...given(layout.props, "renamedFrom") };
+  const all = { ...props, ...given(layout.props, "renamedFrom", "startEmpty") };
   return new MemberSet(cluster, name, all, {
     ...own,
     disposable: devices !== undefined,
@@ -140,6 +143,7 @@ export function addOsds(
     memory: Size.mebibytes(mib * count),
     volume: {
       names: true,
+      backup: false,
       // Each node with disks is a set of its own, but the other sets have copies of its data.
       ...(devices ? { ...placeholder, essential: false } : { size: Size.gibibytes(20) }),
     },

@@ -20,7 +20,10 @@ export interface CephClientProps extends Pick<ServiceProps, "registryAuth"> {
 export interface CephProps
   extends
     CephClientProps,
-    Pick<MemberProps, "renamedFrom" | "constraints" | "form" | "onDestroy" | "deleteAfter"> {
+    Pick<
+      MemberProps,
+      "renamedFrom" | "startEmpty" | "constraints" | "form" | "onDestroy" | "deleteAfter"
+    > {
   /**
    * By node, the empty block devices that become OSDs, on at least three nodes. An empty list moves a
    * node's data to the others.
@@ -41,7 +44,7 @@ export interface CephProps
   readonly replaceAfter?: Duration;
   /** Turns off the standing problem `keys`, which warns of a login bypass in older versions. @default false */
   readonly allowOldKeys?: boolean;
-  /** An image with Node.js 24, for the coordinator. @default "node:24-slim" */
+  /** An image with Node.js 24, for the coordinator. @default "node:24.24.0-slim" */
   readonly coordinatorImage?: string | Image;
 }
 

@@ -1,6 +1,6 @@
 /** What `addPostgres` adds to its volume's backup: the archive of the log, and the checks of a drill. */
 import { Fn } from "../../engine";
-import { type Backup, type Drill, isLate, type Size } from "../../kit";
+import { type BackupTerms, type BasicGround, type Drill, isLate, type Size } from "../../kit";
 import { python } from "./python";
 
 export interface PostgresDrill extends Drill {
@@ -14,12 +14,12 @@ export interface PostgresDrill extends Drill {
   readonly database?: string;
 }
 
-export interface PostgresBackup extends Backup {
+export interface PostgresBackup extends BackupTerms {
   /**
    * Regularly restores the newest backup into a second copy, starts PostgreSQL on it, and discards it.
-   * @default no drills
+   * @default each week
    */
-  readonly drill?: PostgresDrill;
+  readonly drill?: PostgresDrill | false;
 }
 
 export interface PointInTime {
@@ -31,12 +31,15 @@ export interface PointInTime {
 }
 
 export interface RecoveryProps {
-  /** Backups of the data, to a repository outside the cluster. @default none */
-  readonly backup?: PostgresBackup;
+  /**
+   * Backups of the data, to a repository outside the cluster. With `false`, the data may be lost.
+   * @default the cluster's; without one, the plan refuses PostgreSQL on servers
+   */
+  readonly backup?: PostgresBackup | false;
   /**
    * Members archive their write-ahead log, so a restore can go to any time between two backups. It
    * needs `backup`.
-   * @default false
+   * @default true with a backup, unless `keep` is 1 or `parameters` has an archive of its own
    */
   readonly pointInTime?: boolean | PointInTime;
 }
@@ -47,13 +50,30 @@ const beforeAnother = ["sh", "-c", '"$1" "$2" "$3" && shift 3 && exec "$@"', "sh
 /** Covey sets these for the archive and for a replay. */
 const ofArchive = /^(archive_|restore_command$|recovery_target)/i;
 
-/** @throws Error if the props contradict each other */
-export function checkRecovery(
+/**
+ * The props with their defaults.
+ * @throws Error if they contradict each other
+ */
+export function recoveryOf(
   title: string,
   props: RecoveryProps & { readonly parameters?: object },
-): void {
-  const { backup, pointInTime, parameters = {} } = props;
+  cluster: Pick<BasicGround, "backup">,
+): RecoveryProps {
+  const shared = cluster.backup === false ? undefined : cluster.backup;
+  const { backup = shared && {}, parameters = {} } = props;
   const taken = Object.keys(parameters).find((name) => ofArchive.test(name));
+  const terms: PostgresBackup | undefined = backup === false ? undefined : backup;
+  const { keep } = terms?.repository === undefined ? { ...shared, ...terms } : terms;
+  const { pointInTime = terms !== undefined && keep !== 1 && taken === undefined } = props;
+  refuseContradiction(title, { terms, pointInTime, taken });
+  return { ...(backup !== undefined && { backup }), pointInTime };
+}
+
+function refuseContradiction(
+  title: string,
+  said: { terms: PostgresBackup | undefined; pointInTime: unknown; taken: string | undefined },
+): void {
+  const { terms: backup, pointInTime, taken } = said;
   const why = [
     pointInTime && !backup && "pointInTime needs backup, which carries the log away; add backup",
     pointInTime &&
@@ -76,15 +96,16 @@ function flawOf({ query, database, command }: PostgresDrill): string | undefined
 }
 
 /** The backup of the members' volume. */
-export function backupOf(backup: PostgresBackup, { pointInTime }: RecoveryProps): Backup {
+export function backupOf(backup: PostgresBackup, { pointInTime }: RecoveryProps): BackupTerms {
   const { check, drill } = backup;
   return {
     check: ownCheck,
     ...backup,
     ...(pointInTime && { pointInTime: true, check: check ? afterOwnCheck(check) : ownCheck }),
-    ...(drill?.query !== undefined && {
-      drill: { ...drill, command: python("query.py", drill.database ?? "postgres", drill.query) },
-    }),
+    ...(drill &&
+      drill.query !== undefined && {
+        drill: { ...drill, command: python("query.py", drill.database ?? "postgres", drill.query) },
+      }),
   };
 }
 

@@ -15,13 +15,37 @@ function declared(props: (stack: TerraformStack) => PostgresProps) {
 }
 
 describe("addPostgres", () => {
-  it("runs a supported Spilo, with time to pull it and a small reservation that is no limit", () => {
+  it("runs an image that a node builds, with time to pull it and a small reservation that is no limit", () => {
+    const find = synthesized((cluster) => cluster.addPostgres("db"));
+    expect(find("image", "db-postgres")).toMatchObject({ builder: "cluster" });
     expect(declared(() => ({})).service).toMatchObject({
-      image: "ghcr.io/zalando/spilo-18:4.1-p2",
+      image: expect.stringMatching(/^\$\{covey_image\..*\.reference\}$/) as string,
+      former_images: ["ghcr.io/zalando/spilo-18:4.1-p2"],
       timeouts: { create: "30m", update: "2h" },
       cpus: 0.25,
     });
     expect(declared(() => ({ cpus: 2 })).service["container"]).not.toHaveProperty("cpu_hard_limit");
+  });
+
+  it("asks nothing of a user's image before it changes to that", () => {
+    const { service } = declared(() => ({ image: "own:1" }));
+    expect(Object.keys(service).filter((name) => name.includes("image"))).toEqual(["image"]);
+  });
+
+  it("has as much shared memory as memory", () => {
+    const { container } = declared(() => ({ memory: Size.gibibytes(8) })).service;
+    expect(container).toMatchObject({ shm_mib: 8192 });
+  });
+
+  it("upgrades by a job of the deploy, between two backups", () => {
+    const job = (props: PostgresProps) =>
+      synthesized((cluster) => cluster.addPostgres("db", props))("job", "db-upgrade");
+    expect(job({ upgradeTo: 18, backup })).toMatchObject({
+      run_on_deploy: true,
+      backs_up: [expect.stringContaining("covey_volume")],
+    });
+    expect(job({ upgradeTo: 18 })).not.toHaveProperty("backs_up");
+    expect(() => job({ version: 18 })).toThrow("the program has no job");
   });
 
   it("brings every file that its commands run or import, and no test", () => {
@@ -50,11 +74,11 @@ describe("addPostgres", () => {
     expect(service.env["MEMBERS"]).toBe("${var.members}");
   });
 
-  it("archives only with pointInTime, and can always check a restored copy", () => {
-    const plain = declared(() => ({ backup }));
+  it("archives with a backup unless pointInTime is false, and can always check a restored copy", () => {
+    const plain = declared(() => ({ backup, pointInTime: false }));
     expect(plain.service.env).not.toHaveProperty("ARCHIVE_MIB");
     expect(plain.service.env["COVEY_CHECK_COPY"]).toContain("/program/check_copy.py");
-    const archiving = declared(() => ({ backup, pointInTime: true }));
+    const archiving = declared(() => ({ backup }));
     expect(archiving.service.env["ARCHIVE_MIB"]).toBe("0");
     expect(archiving.volume["backup"]).toEqual({
       ...(plain.volume["backup"] as object),
@@ -66,7 +90,9 @@ describe("addPostgres", () => {
 
   it("runs the user's check in place of its own, or with pointInTime after it", () => {
     const own = { ...backup, check: ["test", "-e", "/data/x"] };
-    expect(declared(() => ({ backup: own })).volume["backup"]).toMatchObject({ check: own.check });
+    expect(declared(() => ({ backup: own, pointInTime: false })).volume["backup"]).toMatchObject({
+      check: own.check,
+    });
     const both = declared(() => ({ backup: own, pointInTime: true })).volume["backup"];
     expect(JSON.stringify(both)).toContain('"/program/current.py","test","-e","/data/x"]');
     const late = declared((stack) => ({
@@ -85,6 +111,8 @@ describe("addPostgres", () => {
 
   it.each<[PostgresProps, string]>([
     [{ pointInTime: true }, "pointInTime needs backup"],
+    [{ version: 16, upgradeTo: 18 }, "upgradeTo also applies to a new database; remove version"],
+    [{ upgradeTo: 18.1 }, "upgradeTo is 18.1, must be a whole number"],
     [
       { backup, pointInTime: true, parameters: { Archive_Command: "true" } },
       "the parameter Archive_Command conflicts with pointInTime",
@@ -101,7 +129,8 @@ describe("addPostgres", () => {
   });
 
   it("leaves archiving to the user's parameters without pointInTime", () => {
-    const { service } = declared(() => ({ parameters: { archive_mode: "on" } }));
+    const { service } = declared(() => ({ backup, parameters: { archive_mode: "on" } }));
+    expect(service.env).not.toHaveProperty("ARCHIVE_MIB");
     expect(service.env["PARAMETERS"]).toContain("archive_mode");
   });
 

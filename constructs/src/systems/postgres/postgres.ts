@@ -5,24 +5,29 @@ import type {
   DataVolume,
   DataVolumeProps,
   BasicGround,
-  Image,
   MemberDefinition,
   MemberProps,
   Service,
   Usable,
 } from "../../kit";
-import { defaultImages } from "../default-images";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
 import { keeperName } from "./database/names";
-import { upgradedImage, versionCheck } from "./minor-version/minor-version";
+import { defaultImageOf, type ImageProps, ownImageOf } from "./image/image";
+import { addUpgrade, versionOf, type VersionProps } from "./major-version/major-version";
+import { versionCheck } from "./minor-version/minor-version";
 import { ignoredParameters, urlQueryOf } from "./parameters";
-import { archiveEnv, backupOf, checkRecovery, type RecoveryProps } from "./point-in-time";
+import { archiveEnv, backupOf, recoveryOf, type RecoveryProps } from "./point-in-time";
 import { python } from "./python";
 
 const ofData = ["snapshots", "restoreFrom", "renamedFrom"] as const;
 
 export interface PostgresProps
-  extends MemberProps, RecoveryProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
+  extends
+    Omit<MemberProps, "image">,
+    ImageProps,
+    VersionProps,
+    RecoveryProps,
+    Pick<DataVolumeProps, (typeof ofData)[number]> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
   /** The password of the user `postgres`. @default generated from the cluster's seed */
@@ -31,16 +36,6 @@ export interface PostgresProps
   readonly size?: Size;
   /** The port for clients. @default 5432 */
   readonly port?: number;
-  /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 18 */
-  readonly image?: string | Image;
-  /** The major version of a new database. Existing data keeps its own. @default the image's newest */
-  readonly version?: number;
-  /**
-   * Such as `"18.7"`. The deploy builds an image with the newest minor versions from the apt sources
-   * of `image`, and fails unless it gets at least this one. Raise it for later fixes.
-   * @default the image's own
-   */
-  readonly minorVersion?: string;
   /** Turns off the warning that the members' minor version lacks security fixes. @default false */
   readonly allowOldVersion?: boolean;
   /** The processors that are reserved for each member. It may also use idle ones. @default 0.25 */
@@ -70,15 +65,13 @@ export class Postgres implements Usable {
   /** The names of the databases, by those of their services. */
   readonly #databases = new Map<string, string>();
 
-  constructor(cluster: BasicGround, name: string, props: PostgresProps) {
-    checkRecovery(`PostgreSQL '${name}'`, props);
+  constructor(cluster: BasicGround, name: string, written: PostgresProps) {
+    const props = { ...written, ...recoveryOf(`PostgreSQL '${name}'`, written, cluster) };
     this.port = props.port ?? defaultPort(cluster, name, 5432);
-    const { minorVersion: least, image } = props;
-    const built = least === undefined ? {} : { image: upgradedImage(name, least, image) };
     this.#set = new MemberSet(
       cluster,
       name,
-      { ...props, ...built },
+      { ...props, ...ownImageOf(name, props) },
       membersOf(name, props, this.port),
     );
     this.urlQuery = urlQueryOf(props.parameters);
@@ -91,6 +84,8 @@ export class Postgres implements Usable {
     this.link = `${this.service.link}--primary`;
     // New data must not find what Patroni has noted in Consul about deleted data.
     this.service.resource.addOverride("env.DATA_UID", this.volume.resource.uid);
+    if (props.upgradeTo !== undefined)
+      addUpgrade(this.#server, props.upgradeTo, Boolean(props.backup));
     for (const text of ignoredParameters(props.parameters ?? {}))
       Annotations.of(this.service).addWarning(`${this.#set.title}: ${text}`);
   }
@@ -134,21 +129,23 @@ const members = { default: 3, most: 32 };
 const patient = { timeoutMs: 3000 };
 
 function membersOf(name: string, props: PostgresProps, port: number): MemberDefinition {
-  const { backup, version, parameters = {} } = props;
+  const { backup, memory = Size.gibibytes(1), parameters = {} } = props;
+  const version = versionOf(`PostgreSQL '${name}'`, props);
   return {
     kind: "postgres",
     title: "PostgreSQL",
     members,
-    ...defaultImages.postgres,
+    ...defaultImageOf(name, props),
+    ...version,
     cpus: 0.25,
-    memory: Size.gibibytes(1),
+    memory,
     dataAt: "/data",
     volume: {
       size: Size.gibibytes(10),
       ...given(props, ...ofData),
       // After both were off, only the last primary may have all commits.
       ...(props.members === 2 && { essential: true }),
-      ...(backup && { backup: backupOf(backup, props) }),
+      ...(backup !== undefined && { backup: backup && backupOf(backup, props) }),
     },
     scratch: { "/tmp": Size.mebibytes(64) },
     program: join(__dirname, "program"),
@@ -168,7 +165,7 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
       MEMBERS: `${props.members ?? members.default}`,
       PARAMETERS: JSON.stringify(parameters),
       ...archiveEnv(props),
-      ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
+      ...version.env,
       ...(props.allowOldVersion && { ALLOW_OLD_VERSION: "1" }),
       COVEY_IMPORT_NEEDS: "postgres/PG_VERSION",
       COVEY_IMPORT_ADVICE: `dump each database of the source with pg_dump, declare it by addDatabase("NAME"), deploy, and run: covey exec -i ${name}-database-NAME sh /program/load.sh < DUMP`,
@@ -178,7 +175,8 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
       init: true,
       user: "0",
       workdir: "/",
-      shm: Size.mebibytes(256),
+      // Parallel queries keep their work there. It counts as the member's memory.
+      shm: memory,
     },
     problems: { version: versionCheck },
     ...roles,

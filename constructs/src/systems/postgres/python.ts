@@ -1,4 +1,12 @@
+import { readFileSync } from "node:fs";
+import { literal } from "../../kit";
+
 /** The command that runs a file of the folder `program` in a member's container. */
 export function python(file: string, ...words: string[]): string[] {
   return ["python3", "-B", `/program/${file}`, ...words];
+}
+
+/** The text of a program for a member of an earlier deploy, which does not have the file. */
+export function inlined(file: string): string {
+  return literal(readFileSync(file, "utf8").replaceAll(/\r|^\s*#.*\n/gm, ""));
 }

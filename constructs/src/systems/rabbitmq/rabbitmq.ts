@@ -169,7 +169,7 @@ export class RabbitMQ implements Usable {
       cpus: 1,
       memory,
       dataAt: "/var/lib/rabbitmq",
-      volume: { size: Size.gibibytes(10) },
+      volume: { size: Size.gibibytes(10), backup: false },
       scratch,
       sharedPorts: [port, epmdPort],
       chosenPorts: chosenPortsOf(plugins),

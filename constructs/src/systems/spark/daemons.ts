@@ -84,7 +84,7 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     ...recovery.settings,
   });
   const members = {
-    ...given(props, "renamedFrom", "createdAs"),
+    ...given(props, "renamedFrom", "createdAs", "startEmpty"),
     members: numberOfMasters(spark),
     constraints: props.masterConstraints ?? props.constraints ?? [],
     ...(props.masterReadOnlyRoot !== undefined && { readOnlyRoot: props.masterReadOnlyRoot }),
@@ -102,6 +102,7 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     dataAt: statePath,
     volume: {
       size: Size.mebibytes(256),
+      backup: false,
       form: "directory",
       replaceAfter,
       // It lists only running processes, which a destroy ends.

@@ -39,7 +39,7 @@ export function addNimbuses(cluster: Ground, storm: Installation): MemberSet {
   const check = { port: "checks", intervalMs: 2000, timeoutMs: checkTimeoutMs };
   const own = {
     ...given(props, "size", "form", "replaceAfter", "onDestroy", "deleteAfter"),
-    ...given(props, "renamedFrom", "createdAs"),
+    ...given(props, "renamedFrom", "createdAs", "startEmpty"),
     members,
     constraints: props.nimbusConstraints ?? props.constraints ?? [],
   };
@@ -53,7 +53,7 @@ export function addNimbuses(cluster: Ground, storm: Installation): MemberSet {
     cpus: 0.25,
     memory: nimbusMemory,
     dataAt: "/data",
-    volume: { size: Size.gibibytes(5) },
+    volume: { size: Size.gibibytes(5), backup: false },
     start: run("member.py", "start"),
     after: [zookeeper.service],
     sharedPorts: [storm.port],

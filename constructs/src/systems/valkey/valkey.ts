@@ -37,7 +37,7 @@ export interface ValkeyProps extends MemberProps, Pick<DataVolumeProps, (typeof 
   readonly port?: number;
   /** The port on which members watch each other. @default `port` + 10000, or as `port` in a scope */
   readonly peerPort?: number;
-  /** Valkey 9 or later, in the layout of the official Debian image. @default "valkey/valkey:9.1.2" */
+  /** Valkey 9 or later, in the layout of the official Debian image. @default "valkey/valkey:9.1.4" */
   readonly image?: string | Image;
   /** The processors that are reserved for each member. It may also use idle ones. @default 0.1 */
   readonly cpus?: number;
@@ -73,7 +73,12 @@ export class Valkey implements Usable {
         : peerPortFor(title, props.port));
     if (peerPort === this.port && !isLate(peerPort))
       throw new Error(`${title}: port and peerPort are both ${peerPort}; give one another number`);
-    this.#set = new MemberSet(cluster, name, props, membersOf(title, props, this.port, peerPort));
+    this.#set = new MemberSet(
+      cluster,
+      name,
+      props,
+      membersOf(title, { ...(cluster.backup && { backup: {} }), ...props }, this.port, peerPort),
+    );
     this.volume = this.#set.volume;
     this.service = this.#set.service;
     this.password = this.#set.password();

@@ -180,7 +180,11 @@ export class ZooKeeper {
       memory,
       dataAt: "/data",
       // One of two is no majority.
-      volume: { size: Size.gibibytes(5), ...(this.#members === 2 && { essential: true }) },
+      volume: {
+        size: Size.gibibytes(5),
+        backup: false,
+        ...(this.#members === 2 && { essential: true }),
+      },
       program: join(program, "member"),
       // The image's entrypoint would write the server id 1 into every member's volume first.
       start: ["bash", "/program/start.sh"],

@@ -38,7 +38,7 @@ export function addJournalNodes(cluster: Ground, layout: Layout): MemberSet {
     members: { default: 3, least: 3, most: 3 },
     cpus: 0.5,
     memory,
-    volume: { size: Size.gibibytes(2), names: true },
+    volume: { size: Size.gibibytes(2), names: true, backup: false },
     sharedPorts: [ports.journalNodeWeb, ports.journalNode],
     afterRename: join(program, "after-rename.sh"),
     env: daemonEnv(heapMib),
@@ -61,7 +61,11 @@ export function addNameNodes(cluster: Ground, layout: Layout): MemberSet {
     members: { default: count, least: count, most: count },
     cpus: 1,
     memory,
-    volume: { size: Size.gibibytes(5), names: true, ...given(props, "backup", "restoreFrom") },
+    volume: {
+      size: Size.gibibytes(5),
+      names: true,
+      ...(hasFailover ? { backup: false } : given(props, "backup", "restoreFrom")),
+    },
     sharedPorts: [ports.nameNodeWeb, ports.nameNode, ...(hasFailover ? [ports.failover] : [])],
     dnsNames: { active: check("is_active", { intervalMs: 5000, minFailures: 1 }) },
     problems: {
@@ -128,6 +132,7 @@ export function addDataNodes(cluster: Ground, layout: Layout, nameNodes: MemberS
     volume: {
       size,
       names: true,
+      backup: false,
       ...(layout.replication === 1 && { essential: true }),
     },
     sharedPorts: [ports.dataNodeWeb, ports.dataNode, ports.dataNodeAdmin],
@@ -153,7 +158,7 @@ interface Definition extends Omit<MemberDefinition, "kind" | "image" | "dataAt">
 
 function addMembers(cluster: Ground, layout: Layout, kind: Kind, parts: Definition): MemberSet {
   const { own, settings, env, files, ...definition } = parts;
-  const props = { ...given(layout.props, ...commonProps, "renamedFrom"), ...own };
+  const props = { ...given(layout.props, ...commonProps, "renamedFrom", "startEmpty"), ...own };
   const { name, nameNodes, journalNodes, ports } = layout;
   return new MemberSet(cluster, layout.nameOf(kind), props, {
     kind: "hdfs",

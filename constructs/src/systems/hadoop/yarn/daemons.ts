@@ -48,7 +48,7 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
   const { storage, masterMemory = Size.gibibytes(2), masterReadOnlyRoot } = props;
   const memoryMib = checkedMemory(title, "masterMemory", masterMemory, 1024);
   const members = {
-    ...given(props, "registryAuth", "renamedFrom", "createdAs"),
+    ...given(props, "registryAuth", "renamedFrom", "createdAs", "startEmpty"),
     constraints: props.masterConstraints ?? props.constraints ?? [],
     ...(masterReadOnlyRoot !== undefined && { readOnlyRoot: masterReadOnlyRoot }),
   };
@@ -66,6 +66,7 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
     dataAt: statePath,
     volume: {
       size: Size.mebibytes(256),
+      backup: false,
       names: true,
       form: "directory",
       // It lists only applications, which a destroy ends.

@@ -26,7 +26,7 @@ describe("addDatabase", () => {
     const find = declared((db) => ["shop", "My_Blog"].map((name) => db.addDatabase(name)));
     const [shop, blog] = ["shop", "my-blog"].map((name) => find("service", `db-database-${name}`));
     expect(shop?.env["PGHOST"]).toMatch(/^\$\{covey_service\.prod_service-db_\w+\.name\}--primary/);
-    expect(shop?.["image"]).toBe(find("service", "db")["image"]);
+    expect(shop?.["image"]).toMatch(/^\$\{covey_service\.prod_service-db_\w+\.image\}$/);
     expect(blog?.env["DATABASE"]).toBe("My_Blog");
     expect(shop?.secrets["password"]).toContain("postgres/db/database/shop:");
     expect(blog?.secrets["password"]).toContain("postgres/db/database/My_Blog:");

@@ -1,7 +1,14 @@
 import { join } from "node:path";
 import { Fn } from "../../../engine";
 import { checked, File, given, Health, isLate, loginInUrl, Size } from "../../../kit";
-import type { BasicGround, MemberProps, MemberSet, Service, Usable } from "../../../kit";
+import type {
+  BasicGround,
+  MemberProps,
+  MemberSet,
+  Service,
+  ServiceProps,
+  Usable,
+} from "../../../kit";
 import { checkedExtension, checkedLocale, keeperName } from "./names";
 
 export interface DatabaseProps {
@@ -18,6 +25,8 @@ export interface DatabaseProps {
   readonly locale?: string;
   /** The owner's password, in one line. @default generated from the cluster's seed */
   readonly password?: string;
+  /** It may take the place of a database of another name, whose data it does not get. @default false */
+  readonly startEmpty?: boolean;
 }
 
 /** The PostgreSQL in which a database lies. */
@@ -64,7 +73,9 @@ export class Database implements Usable {
       EXTENSIONS: listed(title, props.extensions ?? []),
       ...(props.locale !== undefined && { DATABASE_LOCALE: checkedLocale(title, props.locale) }),
     };
-    this.service = addKeeper(server, keeper, env, this.password);
+    const within = members.service.name;
+    const content = { kind: "database", name, within, ...given(props, "startEmpty") };
+    this.service = addKeeper(server, keeper, { env, content }, this.password);
     this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
     this.urlQuery = server.urlQuery;
@@ -102,10 +113,11 @@ export class Database implements Usable {
 function addKeeper(
   { cluster, members, props, port }: DatabaseServer,
   name: string,
-  env: Readonly<Record<string, string>>,
+  { env, content }: Required<Pick<ServiceProps, "env" | "content">>,
   password: string,
 ): Service {
   return cluster.addService(name, {
+    content,
     network: "bridge",
     image: members.service.runningImage,
     ...given(props, "registryAuth", "constraints"),

@@ -8,14 +8,10 @@ const declared = (props: PostgresProps) =>
   synthesized((cluster) => cluster.addPostgres("db", props).addDatabase("shop"));
 
 describe("minorVersion", () => {
-  it("builds on the default image, for the members and their databases", () => {
-    const find = declared({ minorVersion: "18.7" });
-    const { args, folder } = find("image", "db-postgres");
-    expect(args).toEqual({ BASE: defaultImages.postgres.image, MINOR_VERSION: "18.7" });
+  it("is the least version of Covey's own image", () => {
+    const { args, folder } = declared({ minorVersion: "18.7" })("image", "db-postgres");
+    expect(args).toMatchObject({ BASE: defaultImages.postgres.image, MINOR_VERSION: "18.7" });
     expect(isAbsolute(folder as string)).toBe(false);
-    for (const name of ["db", "db-database-shop"])
-      expect(find("service", name)["image"]).toMatch(/^\$\{covey_image\..*\.reference\}$/);
-    expect(find("service", "db")).not.toHaveProperty("former_images");
   });
 
   it("builds on the user's image, and for each PostgreSQL by itself", () => {

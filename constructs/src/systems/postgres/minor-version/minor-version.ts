@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
 import { checked, Health, Image, isLate } from "../../../kit";
-import { defaultImages, mendedPostgres } from "../../default-images";
+import { mendedPostgres } from "../../default-images";
 
 /** Each member says which PostgreSQL it runs, and warns if that lacks security fixes. */
 export const versionCheck = Health.command(
@@ -14,27 +14,27 @@ export const versionCheck = Health.command(
  * @param name PostgreSQL's
  * @throws Error if `least` is no version, or the user builds `base`
  */
-export function upgradedImage(
-  name: string,
-  least: string,
-  base: string | Image = defaultImages.postgres.image,
-): Image {
+export function upgradedImage(name: string, least: string, base: string | Image): Image {
   const title = `PostgreSQL '${name}'`;
   if (base instanceof Image)
     throw new Error(
       `${title}: minorVersion cannot build on the image '${base.name}', which the deploy builds itself; remove minorVersion, upgrade the packages in that Dockerfile, and change the image's revision for each new version`,
     );
-  const rule = `must be a major and a minor version as text, such as "${mendedPostgres.versions[0]}"`;
-  const version = checked(
-    least,
-    // As a number, 15.20 would be 15.2.
-    (known: unknown) => typeof known === "string" && /^\d+\.\d+$/.test(known),
-    () => new Error(`${title}: minorVersion is ${JSON.stringify(least)}, ${rule}`),
-  );
   // With a relative path, the plan is the same in every clone of the project.
   return Image.build(relative(".", join(__dirname, "program/postgres")), {
     // A late name is that of a scope, which puts it before the folder's.
     ...(!isLate(name) && { name: `${name}-postgres` }),
-    args: { BASE: base, MINOR_VERSION: version },
+    args: { BASE: base, MINOR_VERSION: checkedMinor(name, least) },
   });
+}
+
+/** @throws Error if it is no version */
+export function checkedMinor(name: string, least: string): string {
+  const rule = `must be a major and a minor version as text, such as "${mendedPostgres.versions[0]}"`;
+  return checked(
+    least,
+    // As a number, 15.20 would be 15.2.
+    (known: unknown) => typeof known === "string" && /^\d+\.\d+$/.test(known),
+    () => new Error(`PostgreSQL '${name}': minorVersion is ${JSON.stringify(least)}, ${rule}`),
+  );
 }

@@ -4,6 +4,7 @@ import time
 
 import data
 import rules
+import switch
 from store import Store, status_at
 
 # How long a member with data waits for the others' reports when the store knows no former leader.
@@ -17,33 +18,52 @@ class Wait(Exception):
     pass
 
 
+def is_usable():
+    return data.is_whole() and not data.is_unproven_copy()
+
+
 class Admission:
     def __init__(self, settings):
         self.settings = settings
         self.since = time.monotonic()
+        self.party = switch.Party(settings.name)
 
     def admit(self):
         # Returns the store, the major version, and whether this member founds the database.
         settings = self.settings
-        store = self.choose_store()
+        store, last = switch.follow(settings.consul, self.choose_store())
         keys = store.read()
+        self.await_switch(store, keys, last)
         primary = status_at(keys.api_of(keys.leader))
-        if data.is_whole() and not data.is_unproven_copy():
+        if is_usable() and not switch.is_left_behind(last):
             self.await_turn(store, keys)
             version, founds = data.version(), False
         elif rules.is_primary(primary):
             if not data.is_empty():
-                data.say("an earlier copy of the data is incomplete, so it begins again")
+                data.say("its data is incomplete or of another major version, so it copies the primary's")
                 data.set_aside()
             version, founds = str(primary["server_version"] // 10000), False
         else:
-            self.await_founding(store, keys)
+            self.await_founding(store, keys, last)
             version, founds = settings.version or data.installed_versions()[-1], True
         config = keys.json("config") or rules.first_config(data.remembered_config(), settings.members)
         config = rules.declared(config, settings.members, settings.parameters)
         if not store.write("config", config, keys):
             raise Wait("another member is changing Patroni's configuration")
         return store, version, founds
+
+    def await_switch(self, store, keys, last):
+        name = self.settings.name
+        if record := self.party.under_way(store, keys):
+            self.party.stand_by(store, keys, record)
+            self.since = time.monotonic()
+            raise Wait(f"the members switch to PostgreSQL {record['version']}")
+        switch.put_in_place(last, name)
+        # A snapshot has brought other data back, and no other member has any.
+        if self.settings.members == 1 and is_usable() and switch.is_left_behind(last):
+            own = {"version": data.version(), "former": last["version"], "system": switch.system_of(data.DATA)}
+            store.write(switch.KEY, switch.new_record(last["base"], state="done", holder=name, **own), keys)
+            raise Wait("its data is from before an upgrade")
 
     def choose_store(self):
         # Each restore begins a scope, because the old keys describe other data and other leaders.
@@ -73,10 +93,10 @@ class Admission:
         if why:
             raise Wait(why)
 
-    def await_founding(self, store, keys):
+    def await_founding(self, store, keys, last):
         reports = self.report(store, keys, None if data.is_empty() else [0, False, [0, 0]])
         # The key is empty while member 0 founds the database.
-        if keys.text("initialize") or self.settings.restore_id:
+        if keys.text("initialize") or self.settings.restore_id or last:
             raise Wait(
                 "it waits for a primary to copy the data from. If all members have lost the data, "
                 "restore a backup with 'covey volumes restore'"

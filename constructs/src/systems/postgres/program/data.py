@@ -55,6 +55,21 @@ def programs_of(version):
     return f"{PROGRAMS}/{version}/bin"
 
 
+def folder_of(version):
+    # Data of another major version lies here: before an upgrade has switched, and for its undo.
+    return f"{DATA}.{version}"
+
+
+def other_versions():
+    return [path.rpartition(".")[2] for path in glob.glob(folder_of("[0-9]*"))]
+
+
+def use(folder):
+    # From here on, this process works on other data than the member's.
+    global DATA
+    DATA = folder
+
+
 def program(name):
     return f"{programs_of(version())}/{name}"
 
@@ -85,13 +100,13 @@ def is_replica():
     return os.path.exists(DATA + "/standby.signal")
 
 
-def version():
-    with open(DATA + "/PG_VERSION") as file:
+def version(folder=None):
+    with open((folder or DATA) + "/PG_VERSION") as file:
         return file.read().strip()
 
 
-def control():
-    command = [program("pg_controldata"), DATA]
+def control(folder=None):
+    command = [programs_of(version(folder)) + "/pg_controldata", folder or DATA]
     text = subprocess.check_output(command, env={"LC_ALL": "C"}, text=True)
     return dict(re.findall(r"^(.+?): +(.*)$", text, re.MULTILINE))
 
@@ -197,7 +212,7 @@ def give_to_postgres():
     # The user `postgres` has another number in each family of images.
     user = pwd.getpwnam("postgres")
     os.chown(VOLUME, user.pw_uid, user.pw_gid)
-    for top in (DATA, STALE, ARCHIVE, REPLAY):
+    for top in (DATA, STALE, ARCHIVE, REPLAY, *map(folder_of, other_versions())):
         if not os.path.isdir(top) or os.stat(top).st_uid == user.pw_uid:
             continue
         say(f"giving {top} to the image's user postgres ({user.pw_uid})")
@@ -234,6 +249,13 @@ def set_aside():
 def drop_archive():
     with contextlib.suppress(FileNotFoundError):
         shutil.rmtree(ARCHIVE)
+
+
+def drop_earlier_versions():
+    # A later one has the commits that an undo has left behind.
+    for other in other_versions():
+        if int(other) < int(version()):
+            shutil.rmtree(folder_of(other))
 
 
 def drop_stale():

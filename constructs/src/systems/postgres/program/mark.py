@@ -9,6 +9,7 @@ import time
 import urllib.parse
 
 import data
+import switch
 import wal
 from archive import Archive
 from settings import Settings, patroni_config
@@ -49,8 +50,9 @@ def comes_true(is_true, deadline):
 
 
 def line_of(settings, control):
-    # A restore keeps the system identifier, but its log goes another way.
-    scope = hashlib.sha256(f"{settings.data_uid}-{settings.restore_id or ''}".encode()).hexdigest()
+    # A restore and the undo of an upgrade keep the system identifier, but their log goes another way.
+    names = f"{settings.data_uid}-{settings.restore_id or ''}{switch.noted().get('scope', '')}"
+    scope = hashlib.sha256(names.encode()).hexdigest()
     return f"{control['Database system identifier']}-{scope[:12]}"
 
 

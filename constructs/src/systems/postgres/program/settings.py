@@ -36,6 +36,7 @@ class Settings:
         self.name = rules.name_of(env["COVEY_MEMBER"])
         self.members = int(env["MEMBERS"])
         self.version = env.get("MAJOR_VERSION")
+        self.upgrades = "UPGRADES" in env
         self.parameters = {key.lower(): value for key, value in json.loads(env["PARAMETERS"]).items()}
         self.size_mib = int(env.get("COVEY_MEMBER_MIB") or shutil.disk_usage(VOLUME).total >> 20)
         # None without `pointInTime`. The value 0 asks for the default.

@@ -12,6 +12,7 @@ import traceback
 
 import data
 import handover
+import switch
 from admission import Admission, Wait
 from health import Health
 from settings import CONFIG_FILE, Settings, patroni_config, save_for_patroni
@@ -39,9 +40,10 @@ class Member:
             watch = self.start_patroni()
             if not watch:
                 break
-            if not self.watch_until_stuck(watch):
+            interruption = self.watch_until_interrupted(watch)
+            if not interruption:
                 return self.patroni.wait()
-            self.discard_data(watch)
+            interruption(watch)
         return 0
 
     def start_patroni(self):
@@ -54,8 +56,8 @@ class Member:
                 self.health.set(str(why) if isinstance(why, Wait) else f"it cannot start: {why}")
                 time.sleep(LOOK_EVERY_S)
                 continue
-            if self.settings.version not in (None, version):
-                data.say(f"the data keeps PostgreSQL {version}; 'version' applies only to a new database")
+            if not self.settings.upgrades and data.is_whole():
+                data.drop_earlier_versions()
             self.settings.write_for_patroni(store.scope, version, founds)
             data.forget_server()
             self.spawn_patroni()
@@ -103,8 +105,8 @@ class Member:
             # An admission would put this deploy's parameters back into the store.
             self.spawn_patroni()
 
-    def watch_until_stuck(self, watch):
-        # Returns False when Patroni ends, and True when the member needs a new copy and can get one.
+    def watch_until_interrupted(self, watch):
+        # Returns None when Patroni ends, or else the step that stops it for another start.
         while self.patroni.poll() is None and not self.is_stopping:
             try:
                 watch.look()
@@ -112,22 +114,30 @@ class Member:
             except Exception:
                 # The database must not end for this. The member stops being ready if it lasts.
                 traceback.print_exc()
+            if watch.switch and switch.may_stop(watch.switch, watch.keys, self.settings.name):
+                return self.pause
             if watch.replication.is_stuck and data.is_whole():
                 why = watch.why_keep_data()
                 if why is None:
-                    return True
+                    return self.discard_data
                 data.say(f"it does not replicate, but is not copied anew, because {why}")
                 watch.replication.idle_looks = 0
             time.sleep(LOOK_EVERY_S)
         self.health.set("it stops")
-        return False
+        return None
 
-    def discard_data(self, watch):
-        self.health.set("it cannot catch up, so it is copied anew from the primary")
+    def stop_patroni(self, why):
+        self.health.set(why)
         self.patroni.terminate()
         self.patroni.wait()
-        if data.server_runs():
+        if data.is_whole() and data.server_runs():
             sys.exit("covey: PostgreSQL has not stopped, so the member starts again")
+
+    def pause(self, watch):
+        self.stop_patroni(f"the members switch to PostgreSQL {watch.switch['version']}")
+
+    def discard_data(self, watch):
+        self.stop_patroni("it cannot catch up, so it is copied anew from the primary")
         # The primary may have died while Patroni stopped.
         if not self.is_stopping and watch.why_keep_data() is None:
             watch.renew_slot()

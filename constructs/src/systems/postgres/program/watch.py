@@ -6,9 +6,11 @@ import time
 import urllib.error
 import urllib.parse
 
+import collations
 import data
 import handover
 import rules
+import switch
 from archive import Archive
 from store import Keys, call, status_at
 from succession import Succession
@@ -29,12 +31,16 @@ class Watch:
         self.restart = rules.SecondRestart(settings.name)
         self.succession = Succession(settings, store)
         self.has_branched = False
+        self.party = switch.Party(settings.name)
+        # The record of a switch to another major version, while one is under way.
+        self.switch = None
 
     def look(self):
         now = time.monotonic()
         # While Consul elects a leader, the last keys are the best guess.
         with contextlib.suppress(OSError):
             self.keys = self.store.read()
+            self.switch = self.party.under_way(self.store, self.keys)
             self.has_branched = self.succession.has_branched(self.keys)
             self.steer()
             self.succession.look(self.keys)
@@ -114,7 +120,17 @@ class Watch:
                 return f"it cannot set the passwords: {error}"
             self.has_set_passwords = True
             data.drop_stale()
+            self.mend_indexes()
         return None
+
+    def mend_indexes(self):
+        # PostgreSQL warns each session of what is left, and data without a server would be worse.
+        try:
+            if outdated := collations.outdated():
+                self.health.set("it rebuilds indexes for the collations of its image")
+                collations.rebuild(outdated)
+        except OSError as error:
+            data.say(f"indexes may be in the order of another collation, so run REINDEX DATABASE: {error}")
 
     def set_passwords(self):
         # They may have changed since the first start, and an older member may have set its own.

@@ -1,0 +1,62 @@
+/** How a volume gets its repository: from its own props, or from the cluster's one `backup`. */
+import { given } from "./given";
+import type { Backup, DataVolume, DataVolumeProps, Repository, RestoreSource } from "./volume";
+
+export interface Place extends Repository {
+  readonly subfolder?: string;
+}
+
+/** The part of a cluster's `backup` that its volumes inherit. */
+export type SharedBackup = Omit<Backup, "check" | "before" | "after" | "drill" | "pointInTime">;
+
+export interface BackupHome {
+  readonly backup: SharedBackup | false | undefined;
+  /** Those that were added before. */
+  readonly volumes: readonly DataVolume[];
+}
+
+type Named = DataVolumeProps & { readonly name: string };
+
+/** @throws Error if its `backup` has no repository, and the cluster has none */
+export function backupOf(volume: Named, home: BackupHome): (Backup & Place) | undefined {
+  const { name, renamedFrom = name, backup: own = home.backup && {} } = volume;
+  if (!own) return undefined;
+  const terms = { drill: {}, ...own };
+  if (hasRepository(name, "backup", terms)) return terms;
+  // A renamed volume goes on in its former repository, so that its backups stay listed.
+  return { ...inherited(`volume '${name}': backup`, renamedFrom, home), ...terms };
+}
+
+/** @throws Error if its `restoreFrom` has no repository, and the program knows none */
+export function sourceOf(
+  { name, restoreFrom: source }: Named,
+  ownBackup: Place | undefined,
+  home: BackupHome,
+): (RestoreSource & Place) | undefined {
+  if (!source || hasRepository(name, "restoreFrom", source)) return source;
+  const { volume = name } = source;
+  const known =
+    volume === name ? ownBackup : home.volumes.find((one) => one.name === volume)?.backup;
+  return { ...(known ?? inherited(`volume '${name}': restoreFrom`, volume, home)), ...source };
+}
+
+/** Each volume gets a repository of its own, because restic locks one while it prunes. */
+function inherited(title: string, volume: string, { backup }: BackupHome): SharedBackup & Place {
+  if (!backup)
+    throw new Error(
+      `${title} names no repository, and the cluster has no backup from which to take one; give the cluster a backup, or add repository and password here`,
+    );
+  const { repository, password } = backup;
+  const more = given(backup, "credentials", "image", "memory", "every", "keep", "notify");
+  return { repository, password, ...more, subfolder: `volume-${volume}` };
+}
+
+function hasRepository<Terms extends Partial<Repository>>(
+  volume: string,
+  prop: string,
+  terms: Terms,
+): terms is Terms & Repository {
+  if (terms.repository === undefined) return false;
+  if (terms.password !== undefined) return true;
+  throw new Error(`volume '${volume}': ${prop} has a repository but no password; add password`);
+}
