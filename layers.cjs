@@ -226,7 +226,7 @@ const layers = {
         "adapters/system/run-program.ts",
         "adapters/volumes/program.ts",
       ],
-      npm: ["dockerode"],
+      npm: ["dockerode", "tar-stream"],
       node: true,
     },
     "adapters/consul": {

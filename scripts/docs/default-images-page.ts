@@ -13,7 +13,7 @@ export function defaultImagesPage(rows: readonly DefaultImage[]): string {
     "Covey runs these images unless your program sets `image`. Read [what was tested](../start/platforms.md#data-systems) before you rely on them.",
     table(["used by", "image", "processors"], current),
     "## Former defaults",
-    "A system with data [keeps its image](../operations/upgrade.md#default-images) until you set `image`.",
+    "A system with data [keeps its image](../operations/upgrade.md#default-images) until you set `image`, unless its row says otherwise.",
     table(["used by", "image", "processors", "when you upgrade"], former),
   ].join("\n\n");
 }

@@ -99,7 +99,7 @@ export const systemProblems: readonly SystemProblem[] = [
     meaning: "The members run a minor version that lacks security fixes.",
     remedy:
       "Set the `minorVersion` that the message names, and deploy. `allowOldVersion: true` turns the warning off.",
-    page: "systems/postgres",
+    page: "systems/postgres-versions",
   },
   {
     system: "PostgreSQL",

@@ -1,13 +1,11 @@
 /** Builds by the engine's own builder, which needs neither the command `docker` nor buildx. */
 import { createHash } from "node:crypto";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { pipeline, type Readable } from "node:stream";
+import { pipeline, Readable } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import { createGzip } from "node:zlib";
 import type Docker from "dockerode";
+import { pack } from "tar-stream";
 import type { Built, Recipe } from "../../../model/image/build";
 import type { BuildImage } from "../../../ports/images";
 import { fine } from "../engine/docker-fault";
@@ -34,24 +32,17 @@ export function recipeBuilder(docker: Docker): BuildImage {
 }
 
 async function build(docker: Docker, recipe: Recipe, told: (step: string) => void) {
-  const context = await mkdtemp(join(tmpdir(), "covey-recipe-"));
-  try {
-    for (const [name, text] of Object.entries(recipe.files))
-      await writeFile(join(context, name), text);
-    const input = await docker.buildImage(
-      { context, src: Object.keys(recipe.files) },
-      {
-        // Without the cache, each build asks the package sources again.
-        ...{ buildargs: recipe.args, nocache: true, forcerm: true, networkmode: "host" },
-        // The node's services come first.
-        cpushares: 256,
-        abortSignal: AbortSignal.timeout(buildWithinMs),
-      },
-    );
-    return await imageIn(createInterface({ input }), told);
-  } finally {
-    await rm(context, { recursive: true, force: true });
-  }
+  const context = pack();
+  for (const [name, text] of Object.entries(recipe.files)) context.entry({ name }, text);
+  context.finalize();
+  const input = await docker.buildImage(Readable.from(context), {
+    // Without the cache, each build asks the package sources again.
+    ...{ buildargs: recipe.args, nocache: true, forcerm: true, networkmode: "host" },
+    // The node's services come first.
+    cpushares: 256,
+    abortSignal: AbortSignal.timeout(buildWithinMs),
+  });
+  return imageIn(createInterface({ input }), told);
 }
 
 async function imageIn(lines: AsyncIterable<string>, told: (step: string) => void) {
