@@ -252,7 +252,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes volume-data restores drills point-in-time worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data restores drills point-in-time model-seeds worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [
@@ -323,7 +323,7 @@ export const subjects: readonly Subject[] = [
   {
     sources: system("postgres"),
     tests:
-      "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time worst-days",
+      "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time model-seeds worst-days",
   },
   {
     sources: [

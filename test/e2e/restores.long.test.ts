@@ -84,14 +84,14 @@ it("restores one member, starts the others empty, and undoes that", async () => 
   expect(await notes("data")).toEqual(later);
 });
 
-it("warns of a new name, and keeps data and backups with renamedFrom", async () => {
+it("refuses a new name, and keeps data and backups with renamedFrom", async () => {
   place.write(program("orders"));
   const { text } = await place.project.plan();
-  expect(text).toContain("Service 'db' gets an empty volume at /data");
+  expect(text).toContain("Service 'db' would get an empty volume at /data");
   expect(text).toContain("may delete the data of volume 'data'");
   const applied = await place.deploy(program("orders", "data"));
   expectDone(applied);
-  expect(applied.text).not.toMatch(/gets an empty volume|found no data/);
+  expect(applied.text).not.toMatch(/an empty volume|found no data/);
   expect(await notes("orders")).toEqual(later);
   expectDone(await place.project.plan());
   await place.covey("volumes", "restore", "orders", "--backup", "latest");

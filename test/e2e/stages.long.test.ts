@@ -49,7 +49,10 @@ function writePreview(more: { readonly port?: number } = {}): void {
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "Dockerfile"), `FROM ${demoImage}\nENV PREVIEW=1\n`);
   const stack = new TerraformStack(new App({ outdir: join(preview.dir, "out") }), "preview");
-  const lab = new ExistingCluster(stack, "lab", { seed: secretVariable(stack, "seed") });
+  const lab = new ExistingCluster(stack, "lab", {
+    seed: secretVariable(stack, "seed"),
+    backup: false,
+  });
   const scope = lab.scope(`pr-${textVariable(stack, "branch")}`);
   addShop(scope, "", more);
   const image = site.image(images.valkey);

@@ -116,8 +116,13 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true });
 });
 
-it("is refused nothing, and no request fails on any node", async () => {
+it("is refused for the database's backup alone, and then no request fails on any node", async () => {
   await place.use();
+  synthesizeWith(today);
+  expect((await project.plan()).text.match(/^Error: .*/gm)).toEqual([
+    "Error: Volume 'db' has no backup",
+  ]);
+  program = program.replace("voters: 3", "backup: false, $&");
   synthesizeWith(today);
   // The firewall lets this machine ask no name server.
   const load = { listeners: listeners(), nodes: [], name: "" };

@@ -6,6 +6,7 @@ import { SeededRandom } from "../fakes/seeded-random";
 import { describeWith, pythonProbe } from "../needs";
 import { someOf } from "../share";
 import { Operator, type Period, segmentSizes } from "./operator";
+import { type Event, type Story, storyOf } from "./stories";
 
 jest.setTimeout(600_000);
 
@@ -56,9 +57,7 @@ const steps = {
   "make a mistake": (user) => undoMistake(user, 0, false),
   "make a large mistake": (user) => undoMistake(user, 12, false),
   "fill the volume": (user) => undoMistake(user, 12, true),
-} satisfies Record<string, Step>;
-
-type Story = readonly (keyof typeof steps)[];
+} satisfies Record<Event, Step>;
 
 async function undoMistake(user: Operator, segments: number, fillsVolume: boolean): Promise<void> {
   await user.write(2);
@@ -140,10 +139,8 @@ describeWith("Python", pythonProbe, "recovery to a time", () => {
   const only = process.env["COVEY_SEED"];
   const seeds = only ? [only] : Array.from({ length: someOf(15) }, (_, index) => `${index + 1}`);
   it.each(seeds)("is exact in any order of events, with COVEY_SEED=%s", async (seed) => {
-    const random = new SeededRandom(`recovery ${seed}`);
-    const names = [...Object.keys(steps), "write", "write", "back up", "back up", "undo"] as Story;
-    const story = Array.from({ length: 16 }, () => random.pick(names));
-    const user = await play(seed, Number(seed) % 3 === 0 ? 3 : 1, story);
+    const { members, story } = storyOf(seed);
+    const user = await play(seed, members, story);
     expect(user.cluster.rules.broken).toEqual([]);
   });
 });

@@ -248,7 +248,9 @@ export class ClusterInvariants {
     const twice = ports.find((port, index) => ports.indexOf(port) !== index);
     const rule = "no node is booked beyond its size";
     if (twice !== undefined) this.violated(rule, `${machine.name}: port ${twice} twice`);
-    const memMiB = live.reduce((sum, { spec }) => sum + spec.memMiB, 0);
+    // A backup or a restore must run beside its volume, so it may overdraw a full node.
+    const booked = live.filter(({ spec }) => !(taskLabels.overdraws in spec.labels));
+    const memMiB = booked.reduce((sum, { spec }) => sum + spec.memMiB, 0);
     if (memMiB > nodeMemMiB) this.violated(rule, `${machine.name}: ${memMiB} MiB of ${nodeMemMiB}`);
   }
 

@@ -104,7 +104,7 @@ export class FakeCluster {
     if (this.slow?.requests.test(`${asked.method} ${asked.url}`)) await sleep(this.slow.ms);
     const [status, json] = this.#judge(asked, body);
     answer.writeHead(status, { "content-type": "application/json" });
-    answer.end(JSON.stringify(json));
+    answer.end(typeof json === "string" ? json : JSON.stringify(json));
   }
 
   #judge(asked: IncomingMessage, body: string): [number, unknown] {

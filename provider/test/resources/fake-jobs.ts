@@ -10,6 +10,8 @@ export class FakeJobs {
   readonly runs: string[] = [];
   /** The last run does not end. */
   isSlow = false;
+  /** Of each run. */
+  output = "no such table";
   #lastId = "";
 
   /** As they were put, by name. */
@@ -35,7 +37,7 @@ export class FakeJobs {
   }
 
   #run(method: string | undefined, job: string, rest: string, body: string): [number, unknown] {
-    if (rest.includes("/output")) return [200, "no such table"];
+    if (rest.includes("/output")) return [200, this.output];
     if (method !== "POST") return [200, rest === "" ? this.#runsOf(job) : this.#runsOf(job)[0]];
     this.runs.push(this.jobs.get(job)?.image ?? "");
     this.#lastId = `20260601T000000Z-${(JSON.parse(body) as { key: string }).key}`;

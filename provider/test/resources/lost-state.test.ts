@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { recoveryFileName, recoveryText } from "@covey/agent/contract";
+import { rebuildFileName, recoveryFileName, recoveryText } from "@covey/agent/contract";
 import { UNKNOWN, withProviderData } from "../../src/plugin";
 import { InProcessTerraform } from "../../src/plugin/testing";
 import {
@@ -14,7 +14,15 @@ import {
   StoredState,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
-import { accessKey, authority, clusterName, joinKey, type Model, providerData } from "./driver";
+import {
+  accessKey,
+  authority,
+  clusterName,
+  Driver,
+  joinKey,
+  type Model,
+  providerData,
+} from "./driver";
 import { FakeCluster } from "./fake-cluster";
 
 const voters = { a: "10.0.0.1" };
@@ -41,8 +49,11 @@ function putState(stack: string): void {
   put(`terraform.${stack}.tfstate`, JSON.stringify({ resources }));
 }
 
-/** The errors of one plan of the stack `shop`, which creates these resources. */
-async function errorsOf(resources: Record<string, Model> | [string, Model][]): Promise<string> {
+/** The errors of one plan of the stack `shop`, which creates these resources. `stored`: a cluster of its state. */
+async function errorsOf(
+  resources: Record<string, Model> | [string, Model][],
+  stored?: Model,
+): Promise<string> {
   const file = join(folder, "terraform.shop.tfstate");
   const place = { folder, file, stack: "shop", workspace: "default" };
   const lost = new LostState(place, new StoredState(place, undefined));
@@ -57,6 +68,7 @@ async function errorsOf(resources: Record<string, Model> | [string, Model][]): P
     }),
   );
   await terraform.configure();
+  if (stored) await terraform.plan("covey_cluster", cluster, { state: stored });
   const errors: string[] = [];
   for (const [type, config] of Array.isArray(resources) ? resources : Object.entries(resources)) {
     const { diagnostics } = await terraform.plan(type, config);
@@ -76,6 +88,16 @@ test.each([undefined, "", '{"resources":[]}'])(
     expect(await errorsOf({ covey_cluster: cluster })).toBe("");
   },
 );
+
+test("nothing is created after an interrupted rebuild, until the user deletes its mark", async () => {
+  const { state } = await new Driver("covey_cluster").apply(cluster);
+  const plan = () => errorsOf({ covey_role: { name: "team", cluster: UNKNOWN } }, state as Model);
+  put(rebuildFileName(clusterName), "");
+  const error = await plan();
+  expect(error).toContain("Run 'covey rebuild' again");
+  fs.rmSync(/delete (\S+)\.$/.exec(error)?.[1] ?? "");
+  expect(await plan()).toBe("");
+});
 
 test("a file of 0.4.0 names no stack, and counts unless a stack has its cluster", async () => {
   putRecoveryFile();

@@ -111,9 +111,9 @@ describe.each(["destroy", "create"])("a plan in which the %s comes first", (firs
     expect(await said(web("one"), web("two"))).toMatch(/may fail requests: .* does not fit beside/);
   });
 
-  it("warns if a service and its volume are renamed without the data", async () => {
+  it("refuses to rename a service and its volume without the data", async () => {
     expect(await said(web("one", mounts("a")), web("two", mounts("b")), "", volume("b"))).toMatch(
-      /gets an empty volume at \/data.*renamedFrom: "a"/,
+      /^error: .* would get an empty volume at \/data.*renamedFrom: "a"/m,
     );
   });
 

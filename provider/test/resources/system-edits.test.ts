@@ -96,6 +96,7 @@ async function said(before: Program, after: Program): Promise<string> {
 interface Names {
   readonly renamedFrom?: string;
   readonly createdAs?: string;
+  readonly startEmpty?: boolean;
 }
 const size = Size.gibibytes(1);
 const image = "own:1";
@@ -125,7 +126,7 @@ it("does not count the place of a renamed system as taken", async () => {
       (cluster) => cluster.addPostgres("one"),
       (cluster) => cluster.addPostgres("two", props),
     );
-  expect(await plan({})).toContain("'two' does not fit");
+  expect(await plan({ startEmpty: true })).toContain("'two' does not fit");
   expect(await plan({ renamedFrom: "one" })).not.toContain("does not fit");
 });
 
@@ -138,16 +139,19 @@ describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
   const keepsFirstName = ["RabbitMQ", "Storm", "YARN", "Spark"].includes(kind);
 
   it("may fail requests without renamedFrom too, and the plan says so once", async () => {
-    const text = await said(named("one"), named("two"));
+    const text = await said(named("one"), named("two", { startEmpty: true }));
+    expect(text).not.toMatch(/^error/);
     expect(text.match(/^warning: .* may fail requests/gm)).toEqual([
       `warning: Replacing ${kind} 'one' with ${kind} 'two' may fail requests`,
     ]);
   });
 
-  it("starts empty without renamedFrom, and the plan says so once", async () => {
+  it("is refused without renamedFrom, once and with both ways out", async () => {
     const text = await said(named("one"), named("two"));
     expect(text.match(/^.*empty.*$/gm)).toEqual([
-      expect.stringMatching(`^warning: ${kind} 'two' starts empty: .*renamedFrom: "one"`),
+      expect.stringMatching(
+        `^error: ${kind} 'two' would start empty: .*renamedFrom: "one".*startEmpty: true`,
+      ),
     ]);
   });
 
@@ -185,7 +189,7 @@ describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
     });
 });
 
-it("refuses a late renamedFrom for a system of several parts, and warns of a wrong one", async () => {
+it("refuses a late renamedFrom for a system of several parts, and a wrong one", async () => {
   const parts =
     (name: string, props: Names = {}): Program =>
     (cluster) =>
@@ -201,7 +205,7 @@ it("refuses a late renamedFrom for a system of several parts, and warns of a wro
     /^error: own 'two' cannot take over 'one' while it runs/,
   );
   expect(await said(parts("one"), parts("two", { renamedFrom: "once" }))).toContain(
-    "own 'two' does not get the data of own 'one'",
+    "error: own 'two' would not get the data of own 'one'",
   );
 });
 
@@ -233,8 +237,8 @@ describe("the users of a renamed system", () => {
   const platform =
     (zk: string, data: string): Program =>
     (cluster) => {
-      const zookeeper = cluster.addZooKeeper(zk);
-      const storage = cluster.addHdfs(data, { zookeeper });
+      const zookeeper = cluster.addZooKeeper(zk, { startEmpty: true });
+      const storage = cluster.addHdfs(data, { zookeeper, startEmpty: true });
       cluster.addYarn("batch", { storage });
       cluster.addSpark("sql", { storage, zookeeper });
       cluster.addStorm("flow", { zookeeper });
@@ -260,9 +264,25 @@ describe("the users of a renamed system", () => {
       (cluster) =>
         cluster.addService("app", { image, env: cluster.addPostgres(name, props).clientEnv() });
     const warning = "Service 'app' gets an empty PostgreSQL";
-    expect(await said(shop("one"), shop("two"))).toContain(warning);
+    expect(await said(shop("one"), shop("two", { startEmpty: true }))).toContain(warning);
     expect(await said(shop("one"), shop("two", { renamedFrom: "one" }))).not.toContain("empty");
   });
+});
+
+it("refuses a database in the place of another, unless it shall start empty", async () => {
+  const declaring =
+    (names: readonly string[], props: Pick<Names, "startEmpty"> = {}): Program =>
+    (cluster) => {
+      const db = cluster.addPostgres("db");
+      for (const name of names) db.addDatabase(name, props);
+    };
+  const before = declaring(["shop"]);
+  expect(await said(before, declaring(["store"]))).toMatch(
+    /^error: Database 'store' of 'db' would not have the data of 'shop'.*startEmpty: true/,
+  );
+  const harmless = [["shop", "store"], []].map((names) => declaring(names));
+  for (const after of [declaring(["store"], { startEmpty: true }), ...harmless])
+    expect(await said(before, after)).not.toMatch(/^error/);
 });
 
 describe("a storage in use", () => {
@@ -318,9 +338,8 @@ describe("a storage in use", () => {
   });
 
   it.each([undefined, "pool"])("goes together with its users (next: %s)", async (ceph) => {
-    expect(await said(site(), site({ ceph, volume: undefined, hasApp: false }))).not.toMatch(
-      /^error/,
-    );
+    const after = site({ ceph, names: { startEmpty: true }, volume: undefined, hasApp: false });
+    expect(await said(site(), after)).not.toMatch(/^error/);
   });
 
   it("is not a service that has the name of a volume's node", async () => {

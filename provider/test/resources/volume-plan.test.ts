@@ -68,18 +68,40 @@ describe("a service that mounts another volume at the same path", () => {
     return said("covey_service", mounting("orders"), before);
   }
 
-  it("is warned that the volume is empty, and told how to keep the data", async () => {
+  it("is refused, and told how to keep the data", async () => {
     expect(await planWith({})).toMatch(
-      /^warning: .* gets an empty volume at \/data.*renamedFrom: "data"/,
+      /^error: .* would get an empty volume at \/data.*renamedFrom: "data".*startEmpty: true/,
     );
   });
 
-  it.each([{ renamed_from: "data" }, { restore_from: { repository: "/backups", password: "p" } }])(
-    "is not warned if the volume has %j",
-    async (more) => {
-      expect(await planWith(more)).toBe("");
-    },
-  );
+  it.each([
+    { renamed_from: "data" },
+    { start_empty: true },
+    { restore_from: { repository: "/backups", password: "p" } },
+  ])("is planned if the volume has %j", async (more) => {
+    expect(await planWith(more)).toBe("");
+  });
+});
+
+describe("a volume without a backup", () => {
+  async function planOn(host: Model, more: Model = {}): Promise<string> {
+    const node = { name: "n1", address: "127.77.7.98", cluster: UNKNOWN, ...host };
+    await terraform.planOf("covey_node", node);
+    return said("covey_volume", volume("data", { cluster: UNKNOWN, ...more }));
+  }
+  const server = { ssh: { host: UNKNOWN } };
+
+  it("is refused on a server, with both ways out", async () => {
+    expect(await planOn(server)).toMatch(/^error: .*has no backup.*repository.*backup: false/s);
+  });
+
+  it.each<[Model, Model]>([
+    [server, { without_backup: true }],
+    [server, { backup: { repository: "/backups", password: "p" } }],
+    [{}, {}],
+  ])("is planned on the host %p with %j", async (host, more) => {
+    expect(await planOn(host, more)).toBe("");
+  });
 });
 
 it("says in the plan that the default image of restic changes", async () => {

@@ -64,16 +64,10 @@ describe("a failed request", () => {
   });
 });
 
-it("excuses missing data only by the warning of an empty volume for that service", () => {
+it("excuses missing data by no warning", () => {
   const plan = warning("Service 'files' gets an empty volume at /data");
-  const [files, rows] = [
-    { database: [], files: ["a"] },
-    { database: ["a"], files: [] },
-  ];
-  expect(brokenRules({ plan, missing: files })).toEqual([]);
-  expect(brokenRules({ plan, missing: rows })).toEqual(["data"]);
-  const ofRequests = warning("Service 'files' may fail requests");
-  expect(brokenRules({ plan: ofRequests, missing: files })).toEqual(["data"]);
+  expect(brokenRules({ plan, missing: { database: [], files: ["a"] } })).toEqual(["data"]);
+  expect(brokenRules({ plan, missing: { database: ["a"], files: [] } })).toEqual(["data"]);
 });
 
 it("wants the planned code, and the stage of the stack that was asked", () => {

@@ -66,7 +66,7 @@ export function faultsOf(seen: Observation): Fault[] {
     ...under("refusal", wrongRefusals(seen)),
     ...under("deploy", seen.breakdowns),
     ...under("requests", unannouncedFailures(seen)),
-    ...under("data", unannouncedLosses(seen)),
+    ...under("data", losses(seen)),
     ...under("code", wrongAnswers(seen)),
     ...under("containers", needlessStops(seen)),
     ...under("next plan", seen.nextPlans.flatMap(leftToDo)),
@@ -124,15 +124,12 @@ function unannouncedFailures(seen: Observation): string[] {
     });
 }
 
-/** The plan speaks of a system as a whole, and of a service by its volume. */
-const emptyWarnings = { database: "starts empty", files: "gets an empty volume" } as const;
-
-function unannouncedLosses(seen: Observation): string[] {
+function losses({ missing, after }: Observation): string[] {
   return (["database", "files"] as const)
-    .filter((part) => seen.missing[part].length > 0 && !warns(emptyWarnings[part], part, seen))
+    .filter((part) => missing[part].length > 0)
     .map(
       (part) =>
-        `'${seen.after.names[part]}' lacks ${seen.missing[part].length} confirmed writes without a warning: ${some(seen.missing[part])}`,
+        `'${after.names[part]}' lacks ${missing[part].length} confirmed writes: ${some(missing[part])}`,
     );
 }
 

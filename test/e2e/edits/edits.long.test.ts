@@ -62,13 +62,12 @@ describeWith("a lab", missingForLab, `edits with seed ${order.seed}`, () => {
   });
 });
 
-function outcomeOf({ plan, failedRequests, missing }: Observation, faults: Fault[]): string {
+function outcomeOf({ plan, failedRequests }: Observation, faults: Fault[]): string {
   if (faults.length > 0)
     return `WRONG${faults.map((one) => `\n  ${one.rule}: ${one.text}`).join("")}`;
   if (isRefused(plan)) return `refused: ${plan.errors.map(({ summary }) => summary).join("; ")}`;
-  const lost = missing.database.length + missing.files.length;
-  if (failedRequests.length + lost === 0) return "no harm";
-  return `as the plan warned, ${failedRequests.length} requests failed and ${lost} writes are missing`;
+  if (failedRequests.length === 0) return "no harm";
+  return `as the plan warned, ${failedRequests.length} requests failed`;
 }
 
 function planOf({ plan }: Observation): string {

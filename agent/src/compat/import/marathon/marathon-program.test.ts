@@ -63,6 +63,15 @@ it("writes a group as a program, and sums up what the user must know", () => {
    export function addApps(cluster: Cluster): void {
      const shopDbPostgresPassword = secretVariable(cluster, "shop_db_postgres_password");
 
+     // This prop of the cluster backs up all volumes:
+     // backup: {
+     // repository: "s3:HOST/BUCKET",
+     // password: secretVariable(stack, "backup_password"), // Keep a copy: no backup opens without it.
+     // credentials: {
+     // AWS_ACCESS_KEY_ID: secretVariable(stack, "aws_access_key_id"),
+     // AWS_SECRET_ACCESS_KEY: secretVariable(stack, "aws_secret_access_key"),
+     // },
+     // },
      const shopDbData = cluster.addVolume("shop-db-data", { size: "2GiB" });
 
      const shopDb = cluster.addService("shop-db", {
@@ -107,6 +116,7 @@ it("writes a group as a program, and sums up what the user must know", () => {
    [
      "TODO /shop/db: container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' with 'covey volumes import'",
      "TODO /shop/web: it has no image: check that python:3 has all that it calls",
+     "volume shop-db-data: only the cluster's 'backup' saves the data, and on servers a deploy needs it; a comment has its lines",
      "/shop/db: disk: Covey reserves no disk for a service",
      "lb-external: this load balancer listens on 80",
      "set TF_VAR_shop_db_postgres_password to the value in the secret /shop/db",
