@@ -54,8 +54,8 @@ it("the hosts are as strict as rented servers", async () => {
 });
 
 it("the tutorial leads from an empty folder to a restored database, with isolation", async () => {
-  const enforce = { from: "voters: 3", to: 'voters: 3, network: { isolation: "enforce" }' };
-  await reader.build([{ kind: "edit", file: "main.ts", ...enforce }]);
+  const props = "voters: 3, backup";
+  await reader.build({ [props]: `${props}, network: { isolation: "enforce" }` });
   expect((await reader.covey.json("status")).network).toMatchObject({ isolation: "enforce" });
   const program = await reader.type("cat main.ts");
   for (const { address } of reader.lab.hosts) expect(program).toContain(`address: "${address}"`);

@@ -22,7 +22,7 @@ const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
 export const domain = "shop.example.test";
 export const secondDomain = "outlet.example.test";
 const docker = ["-H", `unix://${dockerSocket}`];
-const base = { official: "debian:12-slim", local: "covey-system-base:1" };
+const base = { official: "debian:bookworm-slim", local: "covey-system-base:1" };
 const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
 export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
@@ -125,12 +125,10 @@ export class TutorialReader {
 
   /**
    * Takes all steps but the last, which removes the cluster.
-   * @param ownSteps they follow `covey init`
+   * @param own as for `stepsIn`
    */
-  async build(ownSteps: readonly PageStep[] = []): Promise<void> {
-    const steps = this.stepsIn(page).slice(0, -1);
-    const init = steps.findIndex((one) => one.kind === "run" && one.command.includes("covey init"));
-    await this.take(steps.toSpliced(init + 1, 0, ...ownSteps));
+  async build(own: Substitutions = {}): Promise<void> {
+    await this.take(this.stepsIn(page, own).slice(0, -1));
     await this.type("npx tsc --noEmit");
   }
 

@@ -33,6 +33,5 @@ export type TerminalSize = z.infer<typeof sizeSchema>;
 /** The agent's only text message, which is its last message. */
 export type ExecEnd = { readonly exitCode: number } | { readonly problem: Problem };
 
-export const execStreams = { stdout: 1, stderr: 2 } as const;
 /** Larger messages to the agent end the session. */
 export const execMessageBytesMax = 128 * 1024;

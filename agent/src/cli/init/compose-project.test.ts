@@ -50,7 +50,7 @@ test("--compose finds the parent's project, and leaves existing programs alone",
 test("--compose imports for the network of the cluster that it writes for machines", async () => {
   folder.put("compose.yaml", "");
   await folder.init("--compose", "root@10.0.0.1");
-  expect(folder.text("main.ts")).toContain("{ voters: 1 }");
+  expect(folder.text("main.ts")).toMatch(/\{\n {2}voters: 1,\n {2}\/\/ .* back up all volumes/);
   expect(folder.text("compose.ts")).toBe("services of . on a network");
 });
 
