@@ -40,6 +40,11 @@ export interface Backup extends Repository, Omit<BackupTerms, keyof Repository> 
 
 /** Without `repository`, they change the cluster's `backup` for one volume. */
 export interface BackupTerms extends Partial<Repository>, Pick<JobProps, "notify"> {
+  /**
+   * The folder of its repository below `repository`. Set it to keep a renamed volume's backups.
+   * @default `volume-NAME` below the cluster's repository, with the name in `renamedFrom` if it has one
+   */
+  readonly subfolder?: string;
   /** When a backup is taken. @default daily at midnight, UTC */
   readonly every?: Interval | Schedule;
   /** How many backups are kept. @default 28 */

@@ -285,6 +285,26 @@ it("refuses a database in the place of another, unless it shall start empty", as
     expect(await said(before, after)).not.toMatch(/^error/);
 });
 
+it("keeps a renamed system's inherited backups within reach", async () => {
+  const shared = { repository: "s3:host/bucket", password: "p" };
+  const named =
+    (name: string, props: object): Program =>
+    (cluster) =>
+      Object.assign(cluster, { backup: shared }).addVolume(name, { size, ...props });
+  const renamed = named("two", { renamedFrom: "one" });
+  const backup = { subfolder: "volume-one" };
+  expect(await said(named("one", {}), renamed)).not.toMatch(/^error/);
+  for (const [name, props] of [
+    ["two", {}],
+    ["three", { renamedFrom: "two" }],
+  ] as const) {
+    expect(await said(renamed, named(name, props))).toMatch(
+      /^error: .* would leave its backups behind.*backup: \{ subfolder: "volume-one" \}/,
+    );
+    expect(await said(renamed, named(name, { ...props, backup }))).not.toMatch(/^error/);
+  }
+});
+
 describe("a storage in use", () => {
   interface Site {
     readonly ceph?: string | undefined;

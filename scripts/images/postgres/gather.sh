@@ -11,7 +11,7 @@ printf 'Package: *\nPin: release n=forky\nPin-Priority: 100\n' >/etc/apt/prefere
 apt-get update --option Acquire::Languages=none
 mkdir -p /debs/partial /debs/none
 apt-get install --yes --download-only --no-install-recommends --option Dir::Cache::Archives=/debs \
-  ca-certificates locales/forky postgresql-common/forky python3-consul patroni/forky postgresql-17 \
+  ca-certificates tzdata-legacy locales/forky postgresql-common/forky python3-consul patroni/forky postgresql-17 \
   postgresql-17-pgvector postgresql-18/forky postgresql-18-pgvector/forky postgresql-client-common/forky libpq5/forky
 
 # Version 16 is conda-forge's. Its package also answers for what no test starts.

@@ -39,7 +39,8 @@ async function deploy(props: object): Promise<Outcome> {
 async function underWrites(what: string, work: () => Promise<Outcome>): Promise<Outcome> {
   const since = new Date();
   const outcome = await work();
-  if (outcome.code !== 0) note(outcome.text.slice(-3000) + (await place.evidence(["logs db --tail 40"])));
+  if (outcome.code !== 0)
+    note(outcome.text.slice(-3000) + (await place.evidence(["logs db --tail 40"])));
   expectDone(outcome);
   expect(await rows.lost()).toEqual([]);
   note(`${what}: writes paused for ${await rows.longestPause(since)} s`);
@@ -102,6 +103,7 @@ it("moves to Covey's own image with that line, and rebuilds those indexes", asyn
     "select datcollversion = pg_database_collation_actual_version(oid) from pg_database where datname = 'sorted'";
   await waitFor("the indexes", patience, async () => (await sql("postgres", isCurrent)) === "t");
   expect(await major()).toBe("16");
+  expect(await covey("exec", "db", "ls", "/usr/share/zoneinfo/US")).toContain("Eastern");
 });
 
 it("refuses a version that it would ignore, and names the upgrade", async () => {

@@ -67,7 +67,7 @@ export function resticJob(
   const { repository, subfolder, image, memMiB, password, credentials } = place;
   const isFolder = repository.startsWith("/");
   const top = isFolder ? mountedAt : repository;
-  const address = subfolder === undefined ? top : `${top.replace(/\/+$/, "")}/${subfolder}`;
+  const address = subfolder === undefined ? top : below(top, subfolder);
   return {
     name,
     image,
@@ -122,4 +122,10 @@ export function hasBackedUp({ spec, lastSuccessMs = -1 }: JobView): boolean {
 export function repositoryOf({ env, container }: Pick<JobSpec, "env" | "container">): string {
   const [address = "", folder] = [env["RESTIC_REPOSITORY"], container?.volumes?.[0]?.source];
   return folder === undefined ? address : folder + address.slice(mountedAt.length);
+}
+
+/** restic's REST server has only two levels of folders, so a repository on the second gets a neighbour. */
+function below(repository: string, subfolder: string): string {
+  const top = repository.replace(/\/+$/, "");
+  return top + (/^rest:\w+:\/\/[^/]+\/[^/]+\/./.test(top) ? "-" : "/") + subfolder;
 }

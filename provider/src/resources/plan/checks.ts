@@ -14,7 +14,7 @@ import { ofDestroyedData, ofKeptSystem } from "../replacements/systems";
 import { ofSuccessors } from "../replacements/warnings";
 import { ofClosedPorts } from "../service/interruptions";
 import { ofDatabase, ofUnsavedData } from "../volume/plan";
-import { ofEmptyVolumes, ofTakeOvers } from "../volume/renames";
+import { ofEmptyVolumes, ofLeftBackups, ofTakeOvers } from "../volume/renames";
 import type { Finding } from "./finding";
 import type { Declared, PlanRecord } from "./record";
 
@@ -27,6 +27,7 @@ const ofAny: readonly Check<Planned>[] = [
   ofStoragesInUse,
   ofDestroyedData,
   ofContents,
+  ofLeftBackups,
 ];
 const ofDeclared: readonly Check<Declared>[] = [
   ofUnsavedData,

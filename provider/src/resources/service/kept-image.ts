@@ -34,7 +34,8 @@ export async function withKeptImage(
     return planned;
   }
   const answer = await askInstance(context, prior, command);
-  if (answer ? answer.objection === undefined : !former.includes(prior.image)) return planned;
+  if (answer ? answer.objection === undefined : movesUnasked(prior, former, command))
+    return planned;
   const why =
     command === null
       ? `The default for new data is ${String(image)}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${String(image)}"; ${manual}.`
@@ -51,6 +52,16 @@ export async function withKeptImage(
   const { id, version, healthy, effect } = prior;
   const settled = { ...kept, id, version, healthy, effect };
   return isDeepStrictEqual(settled, { ...prior }) ? settled : kept;
+}
+
+/** A service that has asked before and is down may need the new image to come back. */
+function movesUnasked(
+  prior: ServiceModel,
+  former: readonly string[],
+  command: ServicePlan["may_change_image"],
+): boolean {
+  if (former.includes(prior.image)) return false;
+  return command === null || (prior.may_change_image !== null && !prior.healthy);
 }
 
 /** Warns if a new service with `former_images` gets data, whose version the state does not tell. */

@@ -69,6 +69,26 @@ export function ofEmptyVolumes(service: Declared, record: PlanRecord): Finding[]
   });
 }
 
+/** Refuses to leave a volume's backups behind, as a rename would when its program forgets the first name. */
+export function ofLeftBackups(latest: Planned, record: PlanRecord): Finding[] {
+  if (latest.type !== "covey_volume") return [];
+  const { declared, destroyed } = record.home(latest);
+  return declared.flatMap((next) => {
+    const { name, backup } = next.model as VolumePlan;
+    const former = [next.prior, ...destroyed].find(
+      (one) => one?.type === next.type && [name, takenBy(next)].includes(one.name),
+    );
+    if (next.type !== latest.type || !former || !backup || isUnknown(backup)) return [];
+    const { repository, subfolder } = (former.model as VolumeModel).backup ?? {};
+    if (!subfolder || repository !== backup.repository) return [];
+    if (isUnknown(backup.subfolder) || backup.subfolder === subfolder) return [];
+    return refusal(
+      `${capitalized(next.title)} would leave its backups behind`,
+      `They are in '${subfolder}' of its repository, where no restore would look and nothing would be pruned. Nothing was changed. Give the volume or its system:\n\n  backup: { subfolder: "${subfolder}" },`,
+    );
+  });
+}
+
 function startsEmpty(volume: Declared | undefined): boolean {
   if (!volume || volume.model["start_empty"] || takenBy(volume) !== undefined) return false;
   const { restore_from: source, fill_from: files, adopt, nodes } = volume.model as VolumePlan;

@@ -3,8 +3,11 @@
 #
 # COVEY_MAY_LACK: a repository that does not exist yet has no backups.
 if ! opens; then
-  # Restic has an exit code for this only from 0.17 on.
-  case ${COVEY_MAY_LACK:+$errors} in *"not exist"* | *"no such file"*) echo "backups 0" && exit ;; esac
+  # Restic has an exit code for this only from 0.17 on. A wrong key or bucket "does not exist" too.
+  case ${COVEY_MAY_LACK:+$errors} in
+    *"repository does not exist"* | *"specified key does not exist"* | *"file does not exist"* | \
+      *"<config/> does not exist"* | *"config: no such file"*) echo "backups 0" && exit ;;
+  esac
   fail 70 "The repository does not open."
 fi
 read_backups

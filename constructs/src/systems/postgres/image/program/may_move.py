@@ -63,11 +63,13 @@ def main():
     for database in server["databases"]:
         found = ask(database, OF_DATABASE)
         check_libraries(f"Database '{database}'", found["libraries"])
-        if found["collations"] and not REINDEXES:
-            sys.exit(
-                f"Database '{database}' sorts by {', '.join(found['collations'])}, whose order may differ in Covey's "
-                "own image. To move all the same, set reindex: true. Writes then pause while its indexes are rebuilt."
-            )
+        if not found["collations"]:
+            continue
+        why = f"Database '{database}' sorts by {', '.join(found['collations'])}, whose order may differ in Covey's own image."
+        if server["version"] < 15:
+            sys.exit(f"{why} PostgreSQL 14 would not notice that, so upgrade the data by upgradeTo first.")
+        if not REINDEXES:
+            sys.exit(f"{why} To move all the same, set reindex: true. Writes then pause while its indexes are rebuilt.")
 
 
 if "COVEY_POSTGRES" not in os.environ:

@@ -20,8 +20,14 @@ get upgrade
 get install ca-certificates locales postgresql-common
 cp /recipe/pgdg.sources /etc/apt/sources.list.d/
 update
-set -- patroni python3-consul
-for version in ${VERSIONS:?}; do set -- "$@" "postgresql-${version%.*}" "postgresql-${version%.*}-pgvector"; done
+# Clients still name zones such as US/Eastern and Asia/Calcutta.
+set -- patroni python3-consul tzdata-legacy "postgresql-${VERSIONS%%.*}"
+for version in ${VERSIONS:?}; do
+  # The repository may drop a version after its end of life, and that must not stop the builds for all others.
+  if apt-cache show "postgresql-${version%.*}" >/dev/null; then
+    set -- "$@" "postgresql-${version%.*}" "postgresql-${version%.*}-pgvector"
+  fi
+done
 get install "$@"
 
 echo "en_US.UTF-8 UTF-8" >/etc/locale.gen
