@@ -74,7 +74,8 @@ function without(parts: readonly LeftOut[]): Plugin {
 const leftOutOfAgent: readonly LeftOut[] = [
   {
     filter: /(tar-fs|@balena[\\/]dockerignore)[\\/][^\\/]+\.js$/,
-    because: "dockerode packs a folder for a build with it, and the agent gives it a tar file instead",
+    because:
+      "dockerode packs a folder for a build with it, and the agent gives it a tar file instead",
     stub: throws,
   },
   {

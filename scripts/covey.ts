@@ -11,6 +11,7 @@ import { projectEnvironment } from "./project-environment";
 type Listing =
   | "backups"
   | "images"
+  | "jobs"
   | "nodes"
   | "principals"
   | "problems"

@@ -4,7 +4,7 @@ import { Aspects, type Construct, TerraformResource } from "./engine";
 import { Backup as BackupResource } from "./generated/backup";
 import type { Cluster as ClusterResource } from "./generated/cluster";
 import { readable } from "./literal";
-import { type Backup, backupConfig } from "./volume";
+import { type Backup, backupConfig } from "./volume-backup";
 
 /** Where and when the cluster backs itself up, and each volume that has no repository of its own. */
 export interface ClusterBackup extends Omit<

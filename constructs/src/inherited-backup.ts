@@ -1,24 +1,28 @@
 /** How a volume gets its repository: from its own props, or from the cluster's one `backup`. */
 import { given } from "./given";
-import type { Backup, DataVolume, DataVolumeProps, Repository, RestoreSource } from "./volume";
-
-export interface Place extends Repository {
-  readonly subfolder?: string;
-}
+import type { Backup, BackupTerms, Place, Repository, RestoreSource } from "./volume-backup";
 
 /** The part of a cluster's `backup` that its volumes inherit. */
-export type SharedBackup = Omit<Backup, "check" | "before" | "after" | "drill" | "pointInTime">;
+export type SharedBackup = Omit<
+  Backup,
+  "subfolder" | "check" | "before" | "after" | "drill" | "pointInTime"
+>;
 
 export interface BackupHome {
   readonly backup: SharedBackup | false | undefined;
   /** Those that were added before. */
-  readonly volumes: readonly DataVolume[];
+  readonly volumes: readonly { readonly name: string; readonly backup: Backup | undefined }[];
 }
 
-type Named = DataVolumeProps & { readonly name: string };
+interface Named {
+  readonly name: string;
+  readonly renamedFrom?: string;
+  readonly backup?: BackupTerms | false;
+  readonly restoreFrom?: RestoreSource;
+}
 
 /** @throws Error if its `backup` has no repository, and the cluster has none */
-export function backupOf(volume: Named, home: BackupHome): (Backup & Place) | undefined {
+export function backupOf(volume: Named, home: BackupHome): Backup | undefined {
   const { name, renamedFrom = name, backup: own = home.backup && {} } = volume;
   if (!own) return undefined;
   const terms = { drill: {}, ...own };

@@ -1,19 +1,20 @@
-import type { DataVolume } from "./volume";
 import { given } from "./given";
 import { dependOn } from "./depend-on";
 import type { Duration } from "./duration";
 import type { Construct } from "./engine";
 import { Job as JobResource } from "./generated/job";
-import type { JobKeep, JobNotify } from "./generated/job";
+import type { JobKeep } from "./generated/job";
 import { holdsAny, isLate, whenKnown } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Node } from "./node";
+import { notifyConfig, type RunAlerts } from "./run-alerts";
 import type { Schedule } from "./schedule";
+import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
 import type { InCluster, WorkloadProps } from "./workload";
 
-export interface JobProps extends WorkloadProps {
+export interface JobProps extends WorkloadProps, RunAlerts {
   /** When it runs. Cannot be combined with `after`. @default after other jobs, or on request */
   readonly schedule?: Schedule;
   /**
@@ -91,12 +92,6 @@ export interface JobProps extends WorkloadProps {
    * @default 20 runs, 1024 KiB
    */
   readonly keep?: { readonly runs?: number; readonly outputKiB?: number };
-  /**
-   * This URL gets a POST request when a run fails, when one has not succeeded this long after its
-   * time, and when the job succeeds again.
-   * @default nobody is told
-   */
-  readonly notify?: { readonly url: string; readonly lateAfter?: Duration };
 }
 
 /** Work that starts, does something and ends. Made by `Cluster.addJob`. */
@@ -171,8 +166,4 @@ function keepConfig({ runs, outputKiB }: NonNullable<JobProps["keep"]>): JobKeep
     ...(runs !== undefined && { runs }),
     ...(outputKiB !== undefined && { outputKib: outputKiB }),
   };
-}
-
-export function notifyConfig({ url, lateAfter }: NonNullable<JobProps["notify"]>): JobNotify {
-  return { url, ...(lateAfter && { lateAfterMs: lateAfter.toMilliseconds() }) };
 }

@@ -36,16 +36,15 @@ export { jobUnits, memberUnits, volumeUnits } from "./units";
 export { loginInUrl } from "./uses";
 export type { Linkable, Usable } from "./uses";
 export { DataVolume } from "./volume";
+export type { DataVolumeProps, VolumeStorage } from "./volume";
 export type {
   Backup,
   BackupTerms,
-  DataVolumeProps,
   Drill,
   Interval,
   Repository,
   RestoreSource,
-  VolumeStorage,
-} from "./volume";
+} from "./volume-backup";
 export { atLeast } from "./workload";
 export type { Artifact, VolumeMount, WorkloadProps } from "./workload";
 export { inFull } from "./written";

@@ -2,7 +2,8 @@
 import type { JobProps } from "./job";
 import type { MemberProps } from "./members/member-props";
 import type { ServiceProps } from "./service";
-import type { BackupTerms, DataVolumeProps } from "./volume";
+import type { DataVolumeProps } from "./volume";
+import type { BackupTerms } from "./volume-backup";
 import type { WorkloadProps } from "./workload";
 import type { Units } from "./written";
 

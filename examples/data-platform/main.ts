@@ -13,7 +13,10 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
 const image = (name: string): string => `${lab.registry}/${name}`;
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", { voters: 5, backup: false });
+const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
+  voters: 5,
+  backup: false,
+});
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );

@@ -14,7 +14,10 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
 const image = `${lab.registry}/covey-nats:1`;
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "own-system"), "own", { voters: 3, backup: false });
+const cluster = new Cluster(new TerraformStack(app, "own-system"), "own", {
+  voters: 3,
+  backup: false,
+});
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );

@@ -4,7 +4,7 @@ import { serviceFields, servicePattern } from "./service";
 import { provisionInputFields } from "./task/provision";
 import { templateFields } from "./task/task";
 
-export { jobsRole } from "./task/task-names";
+export { jobsRole } from "./task/task-labels";
 
 export const jobLimits = {
   parents: 32,

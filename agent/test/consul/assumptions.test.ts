@@ -61,7 +61,9 @@ describeWith("consul", consulProbe, "the trial of Covey's assumptions", () => {
   });
 
   it("names a DNS that keeps a failed instance", async () => {
-    expect(await attempt({ comesTo: async (_, wanted) => wanted })).toContain("fails its check");
+    expect(await attempt({ comesTo: (_, wanted) => Promise.resolve(wanted) })).toContain(
+      "fails its check",
+    );
   });
 
   it("gives no verdict without the right to write", async () => {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { rebuildFileName, recoveryFileName, recoveryText } from "@covey/agent/contract";
 import { UNKNOWN, withProviderData } from "../../src/plugin";
-import { InProcessTerraform } from "../../src/plugin/testing";
+import { InProcessTerraform, type TestPrior } from "../../src/plugin/testing";
 import {
   clusterResource,
   LostState,
@@ -52,7 +52,7 @@ function putState(stack: string): void {
 /** The errors of one plan of the stack `shop`, which creates these resources. `stored`: a cluster of its state. */
 async function errorsOf(
   resources: Record<string, Model> | [string, Model][],
-  stored?: Model,
+  stored?: TestPrior,
 ): Promise<string> {
   const file = join(folder, "terraform.shop.tfstate");
   const place = { folder, file, stack: "shop", workspace: "default" };
@@ -68,7 +68,7 @@ async function errorsOf(
     }),
   );
   await terraform.configure();
-  if (stored) await terraform.plan("covey_cluster", cluster, { state: stored });
+  if (stored) await terraform.plan("covey_cluster", cluster, stored);
   const errors: string[] = [];
   for (const [type, config] of Array.isArray(resources) ? resources : Object.entries(resources)) {
     const { diagnostics } = await terraform.plan(type, config);
@@ -90,8 +90,8 @@ test.each([undefined, "", '{"resources":[]}'])(
 );
 
 test("nothing is created after an interrupted rebuild, until the user deletes its mark", async () => {
-  const { state } = await new Driver("covey_cluster").apply(cluster);
-  const plan = () => errorsOf({ covey_role: { name: "team", cluster: UNKNOWN } }, state as Model);
+  const { prior } = await new Driver("covey_cluster").apply(cluster);
+  const plan = () => errorsOf({ covey_role: { name: "team", cluster: UNKNOWN } }, prior);
   put(rebuildFileName(clusterName), "");
   const error = await plan();
   expect(error).toContain("Run 'covey rebuild' again");

@@ -28,10 +28,9 @@ async function create(backups: readonly string[], more: Model = {}) {
 }
 
 it("is taken back, and the error names the last backup with files", async () => {
-  expect(await create([line("aa", 3), line("bb", 4), line("cc", 0)])).toEqual({
-    error: expect.stringMatching(/would start empty.*restoreFrom: \{ backup: "bb" \}/s),
-    isMade: false,
-  });
+  const { error, isMade } = await create([line("aa", 3), line("bb", 4), line("cc", 0)]);
+  expect(error).toMatch(/would start empty.*restoreFrom: \{ backup: "bb" \}/s);
+  expect(isMade).toBe(false);
 });
 
 it.each<[readonly string[], Model]>([

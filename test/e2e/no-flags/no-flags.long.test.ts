@@ -175,7 +175,7 @@ describe("on a day of losses", () => {
     const time = await reader.type("sleep 1; date -u +%FT%TZ");
     await reader.type("npx covey exec db psql redmine -c 'delete from issues'");
     await reader.type(`npx covey volumes restore db --time ${time.trim()}`);
-    await waitToPass("the restored issues", settles, expectPages);
+    await waitToPass("the restored issues", settles, () => expectPages());
   });
 
   it("after all servers are erased, a deploy refuses to start on empty data", async () => {
@@ -197,7 +197,7 @@ describe("on a day of losses", () => {
     await reader.type("npx covey rebuild --yes");
     await project.deploy();
     await reader.type("npx covey restore --resume-jobs");
-    await waitToPass("both applications", settles, expectPages);
+    await waitToPass("both applications", settles, () => expectPages());
     const [first = ""] = addresses();
     await Promise.all([redmine.download(first), gitea.download(first)]);
   });

@@ -1,5 +1,7 @@
 /** A person who runs a real PostgreSQL, has the model's bad days, and notes what clients saw. */
 import { type Cluster, Schedule } from "@covey/constructs";
+import type { VolumeMemberView } from "../../../agent/src/contract/index";
+import type { Backup } from "../../../agent/src/contract/text/backup-list";
 import { waitFor } from "../../../scripts/wait";
 import { containersOf, shellIn } from "../lab-containers";
 import type { LabCluster } from "../lab-cluster";
@@ -43,13 +45,13 @@ export class RealOperator {
     ).trim();
   }
 
-  async first() {
+  async first(): Promise<VolumeMemberView> {
     const [member] = (await this.#volume()).members;
     if (!member) throw new Error(`volume ${this.name} has no member`);
     return member;
   }
 
-  backups() {
+  backups(): Promise<Backup[]> {
     return this.place.covey.json("volumes backups", this.name);
   }
 

@@ -3,6 +3,7 @@
  * A node builds that image from the real recipe.
  */
 import { defaultImageTable } from "../../../constructs/src/systems/default-images";
+import { coveyCli } from "../../../scripts/covey";
 import { ensurePostgresBase, ensureSpiloImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { lastRelease } from "../../../scripts/released";
@@ -140,7 +141,8 @@ it("upgrades to 18 in the next deploy, between two backups", async () => {
 
   const beganMs = performance.now();
   await sql("postgres", "create database copy");
-  await covey("exec", "db", "sh", "-c", "pg_dump -Fc -Z0 shop | pg_restore -d copy");
+  const patient = coveyCli({ cwd: project.dir, deadlineMs: 1_200_000 });
+  await patient("exec", "db", "sh", "-c", "pg_dump -Fc -Z0 shop | pg_restore -d copy");
   note(`pg_dump | pg_restore: ${((performance.now() - beganMs) / 1000).toFixed(1)} s`);
   await sql("postgres", "drop database copy");
 });

@@ -32,9 +32,14 @@ export interface ImagesCommands {
   imageProblems(): RaisedProblem[];
 }
 
-function deployed(name: string) {
+function deployed(name: string): {
+  kind: "image";
+  name: string;
+  text: string;
+  hasChanged: (answer: unknown) => boolean;
+} {
   const hasChanged = (answer: unknown): boolean => (answer as ImageProgress).image !== undefined;
-  return { kind: "image", name, text: `deployed image '${name}'`, hasChanged } as const;
+  return { kind: "image", name, text: `deployed image '${name}'`, hasChanged };
 }
 
 export const rules: BuiltInFramework<ImagesCommands>["rules"] = {

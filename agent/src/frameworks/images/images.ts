@@ -74,7 +74,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     this.commands = {
       images: () => this.list(),
       image: (name) => this.view(name),
-      putImage: (image) => this.put(image),
+      putImage: (image) => this.put(image, new Map()),
       buildImage: (name, recipe) => this.build(name, recipe),
       putPiece: (piece) => this.beginUpload().then(() => world.uploads.take(piece)),
       deleteImage: (name) => this.view(name).then(() => records.removeName(name)),
@@ -144,7 +144,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
   /** `onNodes`: the blobs of layers that nodes have built. */
   private async put(
     { name, source, configs: texts }: ImageInput,
-    onNodes?: ReadonlyMap<string, Blob>,
+    onNodes: ReadonlyMap<string, Blob>,
   ): Promise<ImageProgress> {
     const configs = readConfigs(texts);
     await this.beginUpload();
@@ -153,10 +153,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     const layers = new Map<string, Blob>();
     const missing: LayerUpload[] = [];
     for (const layer of new Set(configs.flatMap((config) => config.layers))) {
-      const found =
-        onNodes?.get(layer) ??
-        this.keptLayer(name, layer) ??
-        (await this.world.uploads.find(layer));
+      const found = onNodes.get(layer) ?? (await this.findLayer(name, layer));
       if (typeof found === "number") missing.push({ layer, offset: found, isWhole: false });
       else layers.set(layer, { digest: found.digest, bytes: found.bytes });
     }
@@ -174,12 +171,13 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     return { missing, image: await this.view(name) };
   }
 
-  /** The named version comes first, so that the same build gets the same reference. */
-  private keptLayer(name: string, layer: string): Blob | undefined {
-    const { records, copies } = this;
-    return [records.named(name), ...records.versions.values()]
+  /** A number is the offset of an upload. The named version comes first, so that the same build gets the same reference. */
+  private async findLayer(name: string, layer: string): Promise<Blob | number> {
+    const { records, copies, world } = this;
+    const kept = [records.named(name), ...records.versions.values()]
       .flatMap((version) => version?.blobs.filter((blob) => blob.layer === layer) ?? [])
       .find((blob) => copies.isHeld(blob));
+    return kept ?? world.uploads.find(layer);
   }
 
   private async beginUpload(): Promise<void> {

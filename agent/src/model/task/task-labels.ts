@@ -109,3 +109,6 @@ export function mainPortOf(task: {
 }): number | undefined {
   return sharedPortsOf(task.labels)[0] ?? task.ports[0]?.hostPort;
 }
+
+/** The framework that runs jobs, and the role of their tasks. */
+export const jobsRole = "jobs";

@@ -60,6 +60,3 @@ interface MesosNetwork {
   readonly name?: string;
   readonly ip_addresses: readonly { readonly ip_address: string }[];
 }
-
-/** The framework that runs jobs, and the role of their tasks. */
-export const jobsRole = "jobs";

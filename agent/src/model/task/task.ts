@@ -20,8 +20,7 @@ import { mountFields } from "../volume/mount";
 import { containerFields, containerPatterns } from "./container";
 import { askedFields, checkFields } from "./health";
 import { taskLimits } from "./limits";
-import { taskLabels } from "./task-labels";
-import { jobsRole } from "./task-names";
+import { jobsRole, taskLabels } from "./task-labels";
 import { provisionFields } from "./provision";
 import { stopCommandFields } from "./stop";
 

@@ -124,7 +124,7 @@ const subfolder = text({
   pattern: { regex: /^[a-z0-9][a-z0-9-]{0,127}$/, rule: "1 to 128 of a-z, 0-9 and '-'" },
   since: "0.6.0",
   withoutIt: "its jobs name the whole address",
-  says: "The repository lies in this folder below `repository`, which the first backup makes. On the second level of a REST server it lies beside it, after a hyphen.",
+  says: "The repository is in this folder below `repository`, which the first backup makes. On the second level of a REST server it is beside it, after a hyphen.",
 });
 
 const backupFields = {

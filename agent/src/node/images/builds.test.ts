@@ -1,14 +1,17 @@
+import type { Built } from "../../model/image/build";
 import { Builds } from "./builds";
 
 const recipe = { files: { Dockerfile: "FROM a" }, args: {} };
 
 function aNode() {
-  const begun: { resolve(built: unknown): void; reject(why: Error): void }[] = [];
+  const begun: { resolve(built: Built): void; reject(why: Error): void }[] = [];
   const held = new Set<string>();
+  const shelved = (digest: string) => ({ digest, bytes: 1, writtenMs: 0 });
   const builds = new Builds(
     () => new Promise((resolve, reject) => begun.push({ resolve, reject })),
     {
-      want: async (digests) => digests.filter((one) => held.has(one)).map((digest) => ({ digest })),
+      want: (digests) => Promise.resolve(digests.filter((one) => held.has(one)).map(shelved)),
+      write: () => Promise.reject(new Error("the builder writes nothing")),
     },
   );
   const settle = () => new Promise(setImmediate);
@@ -16,7 +19,7 @@ function aNode() {
   const finish = (): Promise<unknown> => {
     const digest = `sha256:${begun.length}`;
     held.add(digest);
-    begun.at(-1).resolve({ config: "{}", layer: digest, blob: { digest, bytes: 1 } });
+    begun.at(-1)?.resolve({ config: "{}", layer: digest, blob: { digest, bytes: 1 } });
     return settle();
   };
   return { ask, finish, settle, begun, held };
@@ -41,7 +44,7 @@ it("builds one recipe after the other", async () => {
 it("tells of a failure once, and tries again for the next order", async () => {
   const { ask, settle, begun } = aNode();
   await ask();
-  begun[0].reject(new Error("no such package"));
+  begun[0]?.reject(new Error("no such package"));
   await settle();
   expect([await ask(), await ask(), begun.length]).toEqual(["failed", "building", 2]);
 });

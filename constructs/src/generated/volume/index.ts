@@ -476,7 +476,7 @@ export interface VolumeBackup {
   */
   readonly schedule?: string;
   /**
-  * The repository lies in this folder below `repository`, which the first backup makes.
+  * The repository is in this folder below `repository`, which the first backup makes. On the second level of a REST server it is beside it, after a hyphen.
   */
   readonly subfolder?: string;
   /**
@@ -1174,7 +1174,7 @@ export interface VolumeRestoreFrom {
   */
   readonly repository: string;
   /**
-  * The repository lies in this folder below `repository`, which the first backup makes.
+  * The repository is in this folder below `repository`, which the first backup makes. On the second level of a REST server it is beside it, after a hyphen.
   */
   readonly subfolder?: string;
   /**

@@ -87,7 +87,7 @@ async function planImage(
   const source = { name, folder, dockerfile, target, args, platforms, revision };
   const open = { ...planned, id: plannedId(planned), reference: UNKNOWN } as const;
   if (!allKnown(source)) return { ...open, source_hash: UNKNOWN };
-  const stored = prior && isSamePlace(planned, prior) ? prior : undefined;
+  const stored = prior && mayStay(context, planned, prior) ? prior : undefined;
   const kept = stored && { ...open, reference: stored.reference, source_hash: stored.source_hash };
   if (kept?.source_hash && stored?.folder === folder && !existsSync(source.folder)) {
     context.diagnostics.warn(
@@ -98,8 +98,7 @@ async function planImage(
   }
   const { sourceHash } = await import("./source-hash.js");
   const hash = await sourceHash(source);
-  const isCurrent = kept?.source_hash === hash && !isRebuilt(context, planned);
-  return isCurrent ? kept : { ...open, source_hash: hash };
+  return kept?.source_hash === hash ? kept : { ...open, source_hash: hash };
 }
 
 function isRebuilt(
@@ -109,8 +108,14 @@ function isRebuilt(
   return providerData.rebuilds === true && builder === clusterBuilder;
 }
 
-function isSamePlace({ name, cluster }: ImagePlan, prior: ImageModel): boolean {
-  return prior.name === name && !isUnknown(cluster) && isSameCluster(prior.cluster, cluster);
+function mayStay(
+  context: Pick<Write, "providerData">,
+  plan: ImagePlan,
+  prior: ImageModel,
+): boolean {
+  const { name, cluster } = plan;
+  if (isUnknown(cluster) || isRebuilt(context, plan)) return false;
+  return prior.name === name && isSameCluster(prior.cluster, cluster);
 }
 
 async function build(

@@ -28,7 +28,7 @@ export async function buildOnNode(
     ...(isFresh && { freshAs: thisApply }),
   };
   const summary = `Image '${image.name}' could not be built`;
-  for (let said = ""; ; await pause(pollMs, deadline)) {
+  for (let said = ""; ;) {
     const { image: stored, waitsFor = "" } = await told(summary, () =>
       persist(deadline, () => client.buildImage(image.name, recipe, callsUntil(deadline))),
     );
@@ -41,6 +41,7 @@ export async function buildOnNode(
       );
     if (waitsFor !== said) tell(waitsFor);
     said = waitsFor;
+    await pause(pollMs, deadline);
   }
 }
 

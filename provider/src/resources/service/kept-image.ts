@@ -33,14 +33,8 @@ export async function withKeptImage(
     );
     return planned;
   }
-  const answer = await askInstance(context, prior, command);
-  if (answer ? answer.objection === undefined : movesUnasked(prior, former, command))
-    return planned;
-  const why =
-    command === null
-      ? `The default for new data is ${String(image)}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${String(image)}"; ${manual}.`
-      : (answer?.objection ??
-        "No instance could say whether its data may move, so the next plan asks again.");
+  const why = await reasonToStay(context, planned, prior, former);
+  if (why === undefined) return planned;
   // The other parts of a system would repeat the warning of those with its data.
   if (prior.volumes?.length)
     context.diagnostics.warn(
@@ -54,14 +48,22 @@ export async function withKeptImage(
   return isDeepStrictEqual(settled, { ...prior }) ? settled : kept;
 }
 
-/** A service that has asked before and is down may need the new image to come back. */
-function movesUnasked(
+async function reasonToStay(
+  context: Context,
+  { image, may_change_image: command }: ServicePlan,
   prior: ServiceModel,
   former: readonly string[],
-  command: ServicePlan["may_change_image"],
-): boolean {
-  if (former.includes(prior.image)) return false;
-  return command === null || (prior.may_change_image !== null && !prior.healthy);
+): Promise<string | undefined> {
+  const isFormer = former.includes(prior.image);
+  if (command === null)
+    return isFormer
+      ? `The default for new data is ${String(image)}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${String(image)}"; ${manual}.`
+      : undefined;
+  const answer = await askInstance(context, prior, command);
+  if (answer) return answer.objection;
+  // A service that has been asked before and is down may need the new image to come back.
+  if (!isFormer && prior.may_change_image !== null && !prior.healthy) return undefined;
+  return "No instance could say whether its data may move, so the next plan asks again.";
 }
 
 /** Warns if a new service with `former_images` gets data, whose version the state does not tell. */

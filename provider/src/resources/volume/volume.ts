@@ -89,9 +89,7 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
   const { backup, restore_from: source } = found;
   return {
     ...found,
-    fill_from: state?.fill_from ?? null,
-    without_backup: state?.without_backup ?? null,
-    start_empty: state?.start_empty ?? null,
+    ...wishesOf(state),
     cluster,
     ...computedOf(view, cluster),
     backup: backup && {
@@ -101,6 +99,12 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
     },
     restore_from: source && { ...source, ...secretsOf(state?.restore_from) },
   };
+}
+
+/** The cluster does not know these. */
+function wishesOf(state: VolumeModel | null) {
+  const { fill_from = null, without_backup = null, start_empty = null } = state ?? {};
+  return { fill_from, without_backup, start_empty };
 }
 
 function secretsOf(prior: VolumeModel["backup" | "restore_from"] | undefined) {

@@ -73,7 +73,7 @@ async function flatten(
   const container = await docker.createContainer({ Image: id, Cmd: ["none"] });
   try {
     const hash = createHash("sha256");
-    const files = (await container.export({})) as Readable;
+    const files = await container.export({});
     // Level 1 needs a third of the processor time of gzip's default.
     const packed = pipeline(files, createGzip({ level: 1, chunkSize: 1 << 20 }), () => undefined);
     files.on("data", (part: Buffer) => hash.update(part));

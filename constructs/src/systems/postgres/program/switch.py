@@ -131,7 +131,8 @@ class Party:
     def end(self, store, record, why):
         folder = data.folder_of(record["version"])
         system = None if why else system_of(folder)
-        outcome = {"state": "done", "system": system} if system else {"state": "failed", "why": why or "its data is gone"}
+        failed = {"state": "failed", "why": why or "its data is gone"}
+        outcome = {"state": "done", "system": system} if system else failed
         if not (self.change(store, record, **outcome) and system) and int(record["version"]) > int(record["former"]):
             shutil.rmtree(folder, ignore_errors=True)
 
