@@ -37,6 +37,7 @@ class Admission:
         primary = status_at(keys.api_of(keys.leader))
         if is_usable() and not switch.is_left_behind(last):
             self.await_turn(store, keys)
+            self.forget_position(store, keys)
             version, founds = data.version(), False
         elif rules.is_primary(primary):
             if not data.is_empty():
@@ -92,6 +93,12 @@ class Admission:
         why = rules.why_not_lead(self.settings.name, reports, self.settings.members, is_patient)
         if why:
             raise Wait(why)
+
+    def forget_position(self, store, keys):
+        # After the restore of a snapshot, Patroni would wait for a member with newer data, and there is none.
+        is_alone = self.settings.members == 1 and set(keys.below("members/")) <= {self.settings.name}
+        if is_alone and "status" in keys:
+            store.write("status", {**keys.json("status"), "optime": 0}, keys)
 
     def await_founding(self, store, keys, last):
         reports = self.report(store, keys, None if data.is_empty() else [0, False, [0, 0]])
