@@ -294,7 +294,7 @@ describe.each(isFull ? images : images.slice(0, 1))("%s", (_name, ensureImage) =
     await copies.backUp(1, "overflown");
     expect(manifestOf("overflown").first).toBeGreaterThan(manifestOf("demoted").last + 1);
     await db.stop(1);
-    await db.start(1, definitionOf({ image, members: 2, parameters }));
+    await db.start(1, definitionOf({ image, members: 2, pointInTime: false, parameters }));
     await waitFor("the archive's end", patience, () => !existsSync(`${db.volume(1)}/archive`));
   });
 });
