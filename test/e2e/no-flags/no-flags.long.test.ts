@@ -183,6 +183,10 @@ describe("on a day of losses", () => {
     await backUp();
     await reader.type("npx covey backup");
     await Promise.all(reader.servers.map(({ name }) => reader.reinstall(name)));
+    for (const { address } of reader.servers) {
+      await reader.type(`ssh-keygen -R ${address}`);
+      await reader.type(`ssh-keyscan -T 30 ${address} >> ~/.ssh/known_hosts`);
+    }
     await reader.type("mkdir ~/aside && mv terraform.shop.tfstate* ~/aside");
     await reader.type("cp main.ts ~/aside && sed -i 's/Image.build([^)]*)/\"unused:1\"/' main.ts");
     const said = await project
