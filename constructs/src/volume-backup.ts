@@ -91,7 +91,12 @@ export interface RestoreSource extends Partial<Repository> {
   readonly time?: string;
 }
 
-export function repositoryConfig(place: Place) {
+export function repositoryConfig(
+  place: Place,
+): Pick<
+  VolumeBackup,
+  "repository" | "password" | "subfolder" | "credentials" | "image" | "memoryMib"
+> {
   const { repository, password, memory } = place;
   return {
     repository,

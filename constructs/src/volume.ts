@@ -1,7 +1,6 @@
 import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { dependOn } from "./depend-on";
-import type { Duration } from "./duration";
 import { Construct } from "./engine";
 import { Volume as VolumeResource } from "./generated/volume";
 import { given } from "./given";
@@ -10,7 +9,6 @@ import { type BackupHome, backupOf, sourceOf } from "./inherited-backup";
 import { literal, readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
-import type { Schedule } from "./schedule";
 import type { Size } from "./size";
 import { backupConfig, durationOf, repositoryConfig } from "./volume-backup";
 import type { Backup, BackupTerms, Interval, RestoreSource } from "./volume-backup";

@@ -99,7 +99,7 @@ def undo(is_meant):
     if record["state"] == "failed":
         raise Failed(f"{record['why']}, so PostgreSQL {last['version']} goes on")
     print(f"PostgreSQL {last['former']} starts. Write version: {last['former']} in place of upgradeTo, and deploy.")
-    print(f"Then take a backup by 'covey volumes backup NAME', because the newest one has PostgreSQL {last['version']}.")
+    print(f"Then run 'covey volumes backup NAME', because the newest backup has PostgreSQL {last['version']}.")
 
 
 if sys.argv[1] == "step":
