@@ -184,7 +184,7 @@ describe("on a day of losses", () => {
     await reader.type("npx covey backup");
     await Promise.all(reader.servers.map(({ name }) => reader.reinstall(name)));
     for (const { address } of reader.servers) {
-      await reader.type(`ssh-keygen -R ${address}`);
+      await reader.type(`ssh-keygen -f ~/.ssh/known_hosts -R ${address}`);
       await reader.type(`ssh-keyscan -T 30 ${address} >> ~/.ssh/known_hosts`);
     }
     await reader.type("mkdir ~/aside && mv terraform.shop.tfstate* ~/aside");
