@@ -10,7 +10,7 @@ export type SharedBackup = Omit<
 
 export interface BackupHome {
   readonly backup: SharedBackup | false | undefined;
-  /** Those that were added before. */
+  /** The program has added these volumes so far. */
   readonly volumes: readonly { readonly name: string; readonly backup: Backup | undefined }[];
 }
 

@@ -1,4 +1,4 @@
-/** What backups do unasked: the first one, room on a full node, and the member that they pause. */
+/** Covey takes a first backup unasked, finds room on a full node, and does not pause the leader. */
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import { nodeCpus, nodeMemMiB } from "./cluster-options";
 import { replicated } from "./replicated-system";

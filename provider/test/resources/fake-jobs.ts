@@ -10,7 +10,7 @@ export class FakeJobs {
   readonly runs: string[] = [];
   /** The last run does not end. */
   isSlow = false;
-  /** Of each run. */
+  /** Each run prints this text. */
   output = "no such table";
   #lastId = "";
 

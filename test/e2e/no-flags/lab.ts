@@ -1,4 +1,4 @@
-/** What the lab forces on the program: its machines, its place for backups, and an authority in place of Let's Encrypt. */
+/** The program must use the lab's machines, its backup repository, and its authority in place of Let's Encrypt. */
 import { readFileSync } from "node:fs";
 import { Host, type Repository } from "@covey/constructs";
 

@@ -1,4 +1,4 @@
-/** What a member does for the backups of its volume between their runs. */
+/** These steps start a volume's first backup, and note which member leads. */
 import { taskLabels } from "../../model/task/task-labels";
 import { jobsOf } from "../../model/volume/volume";
 import { tolerate } from "../kit/unexpected";

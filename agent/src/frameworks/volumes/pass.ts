@@ -24,7 +24,7 @@ export interface Memory {
   inspectedMs?: number;
   /** Its task has the name in DNS that its service calls `last`, as its node has said. */
   leads?: boolean | undefined;
-  /** That question is under way. */
+  /** The master has asked the node whether this member leads, and waits for the answer. */
   isAsked?: boolean;
 }
 

@@ -6,7 +6,7 @@ export const clusterBuilder = "cluster";
 
 export const recipeLimits = {
   files: 32,
-  /** Of all files together. */
+  /** A recipe's files may have this many bytes together. */
   bytes: 256 * 1024,
   /** A folder below the top has no place in a recipe. */
   name: /^\w[\w.-]{0,63}$/,
