@@ -12,11 +12,13 @@ describeWith("docker", engineProbe, "commands in a task's container on a real en
   const execs = connectDockerExec(engine.options());
   const never = new AbortController().signal;
   let spec: TaskSpec;
+  let container: string;
 
   beforeAll(async () => {
     buildTestImage();
     spec = engine.task("exec");
-    await containers.start(await containers.create(spec));
+    container = await containers.create(spec);
+    await containers.start(container);
   });
   afterAll(() => engine.cleanUp());
 
@@ -35,6 +37,15 @@ describeWith("docker", engineProbe, "commands in a task's container on a real en
     const session = await start({ command: ["sh", "-c", "echo out; echo err >&2; exit 7"] });
     expect(await said(session)).toEqual({ stdout: "out\n", stderr: "err\n" });
     expect(await session.exitCode()).toBe(7);
+  });
+
+  it("wait while a snapshot pauses the task, until their client gives up", async () => {
+    await containers.pause(container, true);
+    const patient = start({ command: ["echo", "late"] });
+    const hasty = start({ command: ["true"] }, AbortSignal.timeout(500));
+    await expect(hasty).rejects.toThrow(/abort/i);
+    await containers.pause(container, false);
+    expect((await said(await patient)).stdout).toBe("late\n");
   });
 
   it("read what is written to them, to its end", async () => {

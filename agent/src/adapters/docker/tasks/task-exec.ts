@@ -15,6 +15,7 @@ import { ownContainer } from "./own-container";
 /** The engine closes a command's streams a moment before it knows the exit code. */
 const exitKnownWithinMs = 5000;
 const exitAskedEveryMs = 20;
+const pauseAskedEveryMs = 100;
 
 export function connectDockerExec(options: DockerOptions): TaskExec & { attach: Attach } {
   return new DockerExec(options);
@@ -33,6 +34,22 @@ class DockerExec implements TaskExec {
   }
 
   async start(taskId: string, request: ExecRequest, signal: AbortSignal): Promise<ExecSession> {
+    for (;;) {
+      try {
+        return await this.startAtOnce(taskId, request, signal);
+      } catch (error) {
+        // A snapshot of its volume pauses a task for a moment, and Docker refuses commands meanwhile.
+        if (!(error instanceof ContainerError && error.message.includes(" is paused"))) throw error;
+      }
+      await sleep(pauseAskedEveryMs, undefined, { signal });
+    }
+  }
+
+  private async startAtOnce(
+    taskId: string,
+    request: ExecRequest,
+    signal: AbortSignal,
+  ): Promise<ExecSession> {
     const { command, tty, stdin } = request;
     const container = await this.containerOf(taskId);
     const exec = await this.engine.call(`preparing a command in task ${taskId}`, (abortSignal) =>
