@@ -117,6 +117,22 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       expect(bench.locks()).toHaveLength(1);
     });
 
+    it("go on without pruning after another member has died in its backup", async () => {
+      await succeeds(backUp("1"));
+      docker("kill", await bench.lock("covey-aa1f", "shared"));
+      await succeeds(backUp("22", { COVEY_LOCK_SECONDS: "0", KEEP: "1" }));
+      expect([bench.locks(), await listed()]).toEqual([[], ["own 1", "own 2"]]);
+    });
+
+    it.each([
+      ["covey-aa1f", "exclusive"],
+      ["covey-bb1f", "shared"],
+    ] as const)("wait for the lock of %s, if it is %s", async (host, kind) => {
+      await bench.lock(host, kind);
+      await fails(backUp("1", { COVEY_LOCK_SECONDS: "0" }), 73);
+      expect(bench.locks()).toHaveLength(1);
+    });
+
     it("read back a file whose attribute does not fit into a tar archive", async () => {
       bench.hold({ file: "1" });
       setAttribute("user.a=b");

@@ -70,9 +70,10 @@ export class ResticBench {
     });
   }
 
-  /** Resolves to a container that holds an exclusive lock, because it waits for a new password. */
-  async lock(hostname: string): Promise<string> {
-    const script = "sleep 600 | RESTIC_PASSWORD=p restic key passwd";
+  /** Resolves to a container that holds a lock, because it waits for a new password or for data. */
+  async lock(hostname: string, kind: "exclusive" | "shared" = "exclusive"): Promise<string> {
+    const command = kind === "shared" ? "backup --stdin" : "key passwd";
+    const script = `sleep 600 | RESTIC_PASSWORD=p restic ${command}`;
     const id = docker("run", "-d", ...this.options(hostname, {}), this.image, "-c", script);
     await waitFor({ what: "the lock", deadlineMs: 60_000, everyMs: 50 }, () =>
       Promise.resolve(this.locks().find((name) => /^[0-9a-f]{64}$/.test(name))),

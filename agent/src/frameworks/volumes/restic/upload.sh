@@ -18,7 +18,22 @@ locking() {
     sleep "$pause"
     pause=$((pause < 30 ? pause * 2 + 1 : 30))
     restic unlock >&2 || true
+    if [ "$1" = tag ]; then break_own_locks; fi
   done
+}
+
+# An attempt whose server has died leaves a shared lock, which would hold up each backup and each restore to a
+# time for 30 minutes. Tags do not harm an attempt that is only cut off. Pruning would, so this run leaves that out.
+break_own_locks() {
+  locks=$(restic list locks --no-lock --quiet) && [ -n "$COVEY_DATA" ] && [ -n "$locks" ] || return 0
+  for lock in $locks; do
+    restic cat lock "$lock" --no-lock --quiet | tr -d ' \n' |
+      grep -q "\"exclusive\":false.*\"hostname\":\"covey-$COVEY_DATA" || return 0
+  done
+  echo "An earlier attempt has left a lock, so this one removes it and prunes nothing." >&2
+  # shellcheck disable=SC2034 # backup.sh reads it.
+  COVEY_NO_PRUNE=1
+  restic unlock --remove-all >&2 || true
 }
 
 # upload FOLDER TAGS. The backup gets the tags only when it has been read back.
