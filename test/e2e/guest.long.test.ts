@@ -159,6 +159,7 @@ it(
   "deploys an own image with a link and a volume",
   step(async () => {
     await covey("init", guest.login);
+    await guest.shell("mkdir /srv/backups");
     edit('cluster.addService("web", {', store);
     edit(/(cluster\.addNodes\([^]*?\n\})\);/, "$1, { resources: { cpus: 4 } });");
     await deploy();
@@ -173,7 +174,6 @@ it(
 it(
   "backs the volume up",
   step(async () => {
-    await guest.shell("mkdir /srv/backups");
     await covey("run", "backup-notes");
     const restic = `docker run --rm --network none -v /srv/backups:/r -e RESTIC_PASSWORD=only-a-test ${resticImage}`;
     expect(await guest.shell(`${restic} -r /r dump latest / | tar -xO`)).toContain(note);

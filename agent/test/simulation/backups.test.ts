@@ -156,6 +156,17 @@ describe("a lone volume", () => {
     expect([listed.state, listed.task?.volumes]).toEqual(["succeeded", undefined]);
   });
 
+  it("has its folder listed on the node that is asked, and says what a missing one needs", async () => {
+    await deploy({});
+    for (const node of ["n1", "n2", "n3"]) {
+      const env = { [runVariables.list]: "1", [runVariables.listOn]: node };
+      expect(await run("restore-data", env, 70)).toMatchObject({
+        attempts: [{ node }],
+        message: expect.stringContaining("copy the folder from its former node") as unknown,
+      });
+    }
+  });
+
   it("expects earlier backups only in the repository that got them", async () => {
     const hadBackup = async () => (await run("backup-data")).task?.env["COVEY_HAD_BACKUP"];
     await deploy({});

@@ -1,4 +1,4 @@
-import { jobSchema, nextTimes } from "@covey/agent/contract";
+import { jobSchema, nextTimes, runVariables } from "@covey/agent/contract";
 import type { JobInput } from "@covey/agent/contract";
 import { shownProvision } from "./shown-provision";
 
@@ -10,6 +10,8 @@ export class FakeJobs {
   readonly runs: string[] = [];
   /** The last run does not end. */
   isSlow = false;
+  /** By node: what a listing there prints, or the exit code of its failure. null: no container starts. */
+  readonly listings = new Map<string, string | number | null>();
   /** Each run prints this text. */
   output = "no such table";
   #lastId = "";
@@ -37,11 +39,21 @@ export class FakeJobs {
   }
 
   #run(method: string | undefined, job: string, rest: string, body: string): [number, unknown] {
+    const asked = method === "POST" ? (JSON.parse(body) as { env?: Record<string, string> }) : {};
+    const node = asked.env?.[runVariables.listOn] ?? /^\/on-([^/]*)/.exec(rest)?.[1];
+    if (node !== undefined && this.listings.has(node)) return [200, this.#listing(job, node, rest)];
     if (rest.includes("/output")) return [200, this.output];
     if (method !== "POST") return [200, rest === "" ? this.#runsOf(job) : this.#runsOf(job)[0]];
     this.runs.push(this.jobs.get(job)?.image ?? "");
     this.#lastId = `20260601T000000Z-${(JSON.parse(body) as { key: string }).key}`;
     return [200, { ...this.#runsOf(job)[0], state: "running" }];
+  }
+
+  #listing(job: string, node: string, rest: string): unknown {
+    const end = this.listings.get(node);
+    if (rest.includes("/output")) return String(end);
+    const state = typeof end === "string" ? "succeeded" : "failed";
+    return { job, id: `on-${node}`, state, attempts: [{ exitCode: end ?? undefined }] };
   }
 
   /** Only the last one. */

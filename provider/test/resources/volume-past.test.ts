@@ -41,3 +41,29 @@ it.each<[readonly string[], Model]>([
 ])("is made with the backups %j and %j", async (backups, more) => {
   expect(await create(backups, more)).toEqual({ error: "", isMade: true });
 });
+
+it("is taken back while its repository cannot be read, until it has start_empty", async () => {
+  cluster.fakeJobs.listings.set("", 77);
+  expect(await create([])).toEqual({
+    error: expect.stringMatching(/cannot be read.*startEmpty: true/s) as unknown,
+    isMade: false,
+  });
+  expect(await create([], { start_empty: true })).toEqual({ error: "", isMade: true });
+});
+
+const [none, some] = ["backups 0", `${line("aa", 3)}\nbackups 1`];
+
+it.each([
+  [none, none, /^$/],
+  [none, null, /^$/],
+  [null, null, /cannot be read/],
+  [none, 77, /cannot be read/],
+  [some, some, /has started\. To restore/],
+  [none, some, /Node n2 has that backup.*copy its \/srv\/backups.*backup: "aa"/s],
+  [null, some, /Node n2 has that backup/],
+])("judges a folder in which two nodes find %j and %j", async (first, second, said) => {
+  cluster.nodes = ["n1", "n2", "dead"].map((name) => ({ name, attached: name !== "dead" }));
+  cluster.fakeJobs.listings.set("n1", first).set("n2", second).set("dead", some);
+  const { error, isMade } = await create([], { backup: { ...backup, repository: "/srv/backups" } });
+  expect([error, isMade]).toEqual([expect.stringMatching(said), error === ""]);
+});

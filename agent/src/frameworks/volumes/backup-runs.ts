@@ -38,6 +38,12 @@ export const failures: Readonly<Record<number, (name: string) => string>> = {
     `no backup covers that time: 'covey volumes backups ${name}' lists the covered periods, and a later time needs another backup first`,
 };
 
+const doesNotOpen = [70, 71];
+const ofFolders =
+  "Each node must see the same folder: if the volume has moved, copy the folder from its former node";
+
+const isFolder = (job: JobSpec): boolean => repositoryOf(job).startsWith("/");
+
 export class BackupRuns implements JobOwner {
   /** By repository, the job that was last let in without an earlier backup there. */
   private readonly founders = new Map<string, string>();
@@ -61,7 +67,7 @@ export class BackupRuns implements JobOwner {
     const names = job.name === seed ? [] : (volume.formerNames ?? []);
     const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
     if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
-    if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec) };
+    if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec, attempt) };
     const logOf = attempt.env[runVariables.saveLog];
     if (logOf !== undefined) return savingLog(volume, spec, Number(logOf));
     const isDrill = runVariables.drill in attempt.env;
@@ -75,7 +81,8 @@ export class BackupRuns implements JobOwner {
     if (!volume || runVariables.check in job.env) return undefined;
     // A seed reads the backups of another volume.
     const source = this.registry.volumes.get(job.env["VOLUME"] ?? "") ?? volume;
-    return failures[exitCode]?.(source.name);
+    const why = failures[exitCode]?.(source.name);
+    return doesNotOpen.includes(exitCode) && isFolder(job) ? `${why}. ${ofFolders}` : why;
   }
 
   private volumeOf({ name, env }: JobSpec): Volume | undefined {
@@ -140,8 +147,13 @@ export class BackupRuns implements JobOwner {
   }
 
   /** It mounts nothing, so that it works when the volume is lost. A folder may exist on one node only. */
-  private listing({ name, states, constraints }: Volume, job: JobSpec): JobSpec {
+  private listing(
+    { name, states, constraints }: Volume,
+    job: JobSpec,
+    { env }: ComingAttempt,
+  ): JobSpec {
     const nodes = [
+      env[runVariables.listOn],
       lastSource(findJob(this.registry.world.jobs, jobsOf(name).backup)),
       ...states.map(({ copy }) => copy?.node),
     ];
@@ -151,7 +163,7 @@ export class BackupRuns implements JobOwner {
     return {
       ...running("list", job),
       volumes: undefined,
-      constraints: repositoryOf(job).startsWith("/") ? near : [],
+      constraints: isFolder(job) ? near : [],
       startWithinMs: patienceMs.request,
     };
   }
@@ -191,7 +203,7 @@ function reading({ uid, states }: Volume, member: number, job: JobSpec): Attempt
 
 /**
  * Begins with the source at the index `last`, and goes on after each failure and each long wait. A killed
- * attempt keeps the turn, because it may have left a lock, which another member cannot remove for 30 minutes.
+ * attempt keeps the turn, because it may have left an exclusive lock, which stops other members for 30 minutes.
  */
 function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt): number {
   const kills = attempt.earlier.filter(({ exitCode }) => exitCode === killedCode).length;

@@ -4,6 +4,8 @@ export const runVariables = {
   list: "COVEY_LIST_BACKUPS",
   /** With `list`: a repository that does not exist yet has no backups. */
   mayLack: "COVEY_MAY_LACK",
+  /** With `list`: the node that looks, because each may have a folder of its own. */
+  listOn: "COVEY_LIST_ON",
   /** The job that restores only stores the log of the member with this number. */
   saveLog: "COVEY_SAVE_LOG",
   /** A restore asks for this backup, so it prunes nothing and takes no other backup's place. */
