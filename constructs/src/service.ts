@@ -93,8 +93,8 @@ export interface ServiceProps extends WorkloadProps {
    */
   readonly mayChangeImage?: readonly string[];
   /**
-   * A plan that changes the service runs this in an instance. With the exit code 1 the plan refuses,
-   * and shows the last line.
+   * A plan that changes the service, or renames its system, runs this in an instance. With the exit
+   * code 1 the plan refuses, and shows the last line.
    * @default none
    */
   readonly mayUpdate?: readonly string[];

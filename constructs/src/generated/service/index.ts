@@ -133,7 +133,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly mayStop?: ServiceMayStop;
   /**
-  * A plan that changes the service runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.
+  * A plan that changes the service, or renames its system, runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.
   */
   readonly mayUpdate?: string[];
   /**

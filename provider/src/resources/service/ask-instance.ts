@@ -17,7 +17,7 @@ const connectMs = 5000;
 /** `objection` undefined: it agrees. undefined: no instance has given an answer. */
 export async function askInstance(
   context: Context,
-  { name, cluster }: ServiceModel,
+  { name, cluster }: Pick<ServiceModel, "name" | "cluster">,
   command: ServicePlan["may_update"],
 ): Promise<{ readonly objection: string | undefined } | undefined> {
   if (command === null || !allKnown(command)) return undefined;
@@ -42,18 +42,45 @@ export async function askInstance(
   }
 }
 
-/** @throws PluginError if the service's `may_update` objects */
+/** @throws PluginError if an instance that has the service's data objects to the plan */
 export async function refuseIfUnfit(
   context: Context,
   planned: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
+  const asked = prior ? ofUpdate(planned, prior) : ofRename(planned);
+  if (!asked) return;
+  for (const command of asked.commands) {
+    const { objection } = (await askInstance(context, asked, command)) ?? {};
+    if (objection !== undefined)
+      throw new PluginError(
+        `Service '${String(planned.name)}' does not fit its data`,
+        `${objection}\n\nNothing was changed.`,
+      );
+  }
+}
+
+function ofUpdate(planned: ServicePlan, { name, cluster }: ServiceModel) {
   // The framework makes computed values unknown where anything changes.
-  if (!prior || !isUnknown(planned.version) || planned.name !== prior.name) return;
-  const { objection } = (await askInstance(context, prior, planned.may_update)) ?? {};
-  if (objection !== undefined)
-    throw new PluginError(
-      `Service '${prior.name}' does not fit its data`,
-      `${objection}\n\nNothing was changed.`,
-    );
+  if (!isUnknown(planned.version) || planned.name !== name) return undefined;
+  return { name, cluster, commands: [planned.may_update] };
+}
+
+/** A new service has no image to keep, so an objection to its image refuses the plan too. */
+function ofRename({
+  name,
+  cluster,
+  system,
+  image,
+  former_images: former,
+  ...planned
+}: ServicePlan) {
+  const known = { name, cluster, system, former };
+  if (!allKnown(known) || !known.system?.renamed_from) return undefined;
+  const staysOnImage = known.former?.some((one) => one === image);
+  return {
+    name: known.system.renamed_from + known.name.slice(known.system.name.length),
+    cluster: known.cluster,
+    commands: [planned.may_update, staysOnImage ? null : planned.may_change_image],
+  };
 }

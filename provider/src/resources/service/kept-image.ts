@@ -1,6 +1,6 @@
 /**
  * A changed default image does not move existing data to another version of its system. Terraform lets
- * a provider plan an attribute's prior value in place of the configured one, which needs no record.
+ * a provider plan an attribute's prior value in place of the configured one.
  */
 import { isDeepStrictEqual } from "node:util";
 import { isUnknown } from "../../plugin";
@@ -16,6 +16,8 @@ import type { ServiceModel, ServicePlan } from "./schema";
 type Context = DeferrableContext<ProviderData>;
 type Key = ServicePlan["cluster"];
 
+/** In the private state: the service has another image than its program names. */
+const keptKey = "image kept";
 const manual = "see 'Default images' in docs/operations/upgrade.md";
 
 /** The plan with the present image, if the data must stay on that. */
@@ -25,6 +27,8 @@ export async function withKeptImage(
   prior: ServiceModel | undefined,
 ): Promise<ServicePlan> {
   const { image, former_images: former, may_change_image: command } = planned;
+  const wasKept = context.private.get(keptKey) === true;
+  context.private.set(keptKey, undefined);
   if (!prior || former === null || image === prior.image) return planned;
   if (!allKnown(former) || (isUnknown(image) && command === null)) {
     context.diagnostics.error(
@@ -33,8 +37,9 @@ export async function withKeptImage(
     );
     return planned;
   }
-  const why = await reasonToStay(context, planned, prior, former);
+  const why = await reasonToStay(context, planned, prior, { former, wasKept });
   if (why === undefined) return planned;
+  context.private.set(keptKey, true);
   // The other parts of a system would repeat the warning of those with its data.
   if (prior.volumes?.length)
     context.diagnostics.warn(
@@ -52,7 +57,7 @@ async function reasonToStay(
   context: Context,
   { image, may_change_image: command }: ServicePlan,
   prior: ServiceModel,
-  former: readonly string[],
+  { former, wasKept }: { readonly former: readonly string[]; readonly wasKept: boolean },
 ): Promise<string | undefined> {
   const isFormer = former.includes(prior.image);
   if (command === null)
@@ -61,8 +66,8 @@ async function reasonToStay(
       : undefined;
   const answer = await askInstance(context, prior, command);
   if (answer) return answer.objection;
-  // A service that has been asked before and is down may need the new image to come back.
-  if (!isFormer && prior.may_change_image !== null && !prior.healthy) return undefined;
+  // Data that is on the default already needs no proof, and may need the new build to come back.
+  if (!isFormer && !wasKept && prior.may_change_image !== null) return undefined;
   return "No instance could say whether its data may move, so the next plan asks again.";
 }
 

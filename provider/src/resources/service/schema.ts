@@ -86,7 +86,7 @@ export const serviceSchema = {
     may_update: list(types.string, {
       optional: true,
       description:
-        "A plan that changes the service runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.",
+        "A plan that changes the service, or renames its system, runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.",
     }),
     system: systemAttribute,
     content: contentAttribute,
