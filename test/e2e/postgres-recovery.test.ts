@@ -247,6 +247,32 @@ describe.each(isFull ? images : images.slice(0, 1))("%s", (_name, ensureImage) =
     expectPassed(await copies.query("table kept"));
   });
 
+  it("keeps its primary when a reload changes how the server writes times", async () => {
+    const settings = ["datestyle = 'SQL, DMY'", "timezone = 'Asia/Seoul'"];
+    await db.sql(0, ...settings.map((one) => `alter system set ${one}`), "select pg_reload_conf()");
+    await waitFor("the reload", patience, async () => {
+      return (await db.sql(0, "show datestyle")) === "SQL, DMY";
+    });
+    expect(await db.ask(0, "/primary", "api")).toBe("ok");
+  });
+
+  it("takes the log since the last backup from the primary, if a replica was copied anew", async () => {
+    await copies.backUp(0, "before the copy");
+    await copies.confirm(0, "before the copy");
+    await db.stop(1);
+    const time = await db.sql(0, "set synchronous_commit = local", "create table lent ()", clock);
+    await db.sql(0, "select pg_switch_wal()");
+    db.erase(1);
+    await db.start(1, definition);
+    await isSynchronous(1);
+    await db.ready(1);
+    await copies.backUp(1, "copied anew");
+    expect(manifestOf("copied anew").first).toBe(manifestOf("before the copy").last + 1);
+    await copies.restore("before the copy", "copied anew");
+    expectPassed(await copies.replay(time));
+    expectPassed(await copies.query("select count(*) = 0 from lent"));
+  });
+
   it("keeps the time before a transaction whose log overflows the archive, for every member", async () => {
     await db.stop(1);
     await db.start(1, { ...definition, env: { ...definition.env, ARCHIVE_MIB: "4" } });

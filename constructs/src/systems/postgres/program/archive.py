@@ -104,10 +104,12 @@ class Archive:
         self.write("ends.json", json.dumps(ends))
         self.renew_tail(limit)
 
-    def prune(self, limit):
-        sizes = self.sizes()
+    def room(self, limit):
         # The database needs the room more, so the archive takes at most half of what it leaves.
-        room = min(limit, (sum(sizes.values()) + shutil.disk_usage(self.folder).free) // 2)
+        return min(limit, (sum(self.sizes().values()) + shutil.disk_usage(self.folder).free) // 2)
+
+    def prune(self, limit):
+        sizes, room = self.sizes(), self.room(limit)
         manifest = self.manifest()
         history = manifest and self.history()
         # The tail stays even then. It has the time before the mistake whose log fills the archive.
@@ -119,16 +121,21 @@ class Archive:
         for name in names:
             os.remove(self.path_of(name))
 
-    def add(self, path):
+    @contextlib.contextmanager
+    def writing(self, name):
         # It replaces a file of the same name: PostgreSQL repeats the command after a crash.
         draft = self.folder + "/segment.new"
-        with open(path, "rb") as segment, open(draft, "wb") as file:
+        with open(draft, "wb") as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        os.rename(draft, self.path_of(name))
+
+    def add(self, path):
+        with open(path, "rb") as segment, self.writing(os.path.basename(path)) as file:
             # Level 1 needs a third of the processor time of gzip's default.
             with gzip.GzipFile("", "wb", 1, file, mtime=0) as packed:
                 shutil.copyfileobj(segment, packed, CHUNK)
-            file.flush()
-            os.fsync(file.fileno())
-        os.rename(draft, self.path_of(os.path.basename(path)))
 
     def unpack(self, name, target):
         # Returns the segment's size. Raises one of DAMAGE.

@@ -2,12 +2,14 @@
 #
 # A replay stops at a time only when it meets a later commit, and an idle database has none.
 
+import contextlib
 import hashlib
 import os
 import sys
 import time
 import urllib.parse
 
+import borrow
 import data
 import switch
 import wal
@@ -16,6 +18,8 @@ from settings import Settings, patroni_config
 from store import Store
 
 CONFIRMED_WITHIN_S = 10
+# A question to the primary takes this long at most.
+ANSWER_S = 10
 
 # The transaction gets an id, so its commit is in the log. It must not wait for a replica without end.
 MARK = """
@@ -69,15 +73,24 @@ def write_manifest(settings, deadline):
     timeline, segment_bytes = wal.timeline_of(name), int(control["Bytes per WAL segment"])
     last = (wal.place_of(lsn) - 1) // segment_bytes
     name = wal.name_of(timeline, last, segment_bytes)
-    comes_true(lambda: os.path.exists(archive.path_of(name)), deadline)
+    await_segment(archive, name, deadline)
+    line, history = line_of(settings, control), data.history(timeline)
+    # Without that log the backup is still whole, and Covey reports the gap.
+    with contextlib.suppress(OSError):
+        lacking = borrow.lacking(archive, line, last, history)
+        borrow.borrow(archive, lacking, ask, settings.archive_mib << 20, deadline - ANSWER_S)
     with archive.locked():
         names = archive.sizes()
-        if name in names:
-            history = data.history(timeline)
-            first = history.unbroken_from(last, names)
-            archive.describe(wal.Manifest(line_of(settings, control), first, last, until), history)
-            return
-    sys.exit(f"the member has not archived segment {name} in time: 'covey logs' shows whether its archiver fails")
+        if name not in names:
+            sys.exit(f"the member has no room to archive segment {name}: raise its 'size'")
+        archive.describe(wal.Manifest(line, history.unbroken_from(last, names), last, until), history)
+
+
+def await_segment(archive, name, deadline):
+    # The archiver skips a segment if the volume is nearly full, and PostgreSQL marks that one as done too.
+    signs = (archive.path_of(name), f"{data.DATA}/pg_wal/archive_status/{name}.done")
+    if not comes_true(lambda: any(map(os.path.exists, signs)), deadline):
+        sys.exit(f"the member has not archived segment {name} in time: 'covey logs' shows whether its archiver fails")
 
 
 def main(deadline):

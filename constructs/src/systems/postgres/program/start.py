@@ -65,7 +65,8 @@ class Member:
         return None
 
     def spawn_patroni(self):
-        self.patroni = subprocess.Popen(["patroni", CONFIG_FILE])
+        # Patroni's open connections would follow a changed DateStyle, and it reads only ISO.
+        self.patroni = subprocess.Popen(["patroni", CONFIG_FILE], env={**os.environ, "PGDATESTYLE": "ISO"})
         if self.is_stopping:
             self.patroni.terminate()
 
