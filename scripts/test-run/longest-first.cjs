@@ -15,6 +15,7 @@ const longest = [
   "test/e2e/hosts.test.ts",
   "test/e2e/load-balancer-updates.test.ts",
   "test/e2e/postgres-recovery.test.ts",
+  "test/e2e/postgres-upgrade.test.ts",
   "agent/test/docker/backup-scripts.test.ts",
   "provider/test/resources/retire.test.ts",
   "agent/test/volumes/copies.test.ts",

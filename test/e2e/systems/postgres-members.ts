@@ -9,7 +9,8 @@ import { consulBinary } from "../../../agent/test/consul/consul-binary";
 import { attempt, run } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
 
-const network = "127.61.0";
+/** Two test files may run at once. */
+const network = `127.61.${process.env["JEST_WORKER_ID"] ?? 1}`;
 const consulUrl = `http://${network}.100:8500`;
 const ports = { api: 8008, status: 8009 } as const;
 

@@ -54,6 +54,11 @@ const major = () => sql("postgres", "select current_setting('server_version_num'
 const image = async () =>
   (await covey.json("services")).find((one) => one.spec.name === "db")?.spec.image;
 
+async function bothReplicas(): Promise<void> {
+  const streams = "select count(*) from pg_stat_replication where state = 'streaming'";
+  await waitFor("both replicas", patience, async () => (await sql("postgres", streams)) === "2");
+}
+
 async function expectSound(): Promise<void> {
   const checkAll = `create extension if not exists amcheck;
     select count(bt_index_check(oid, true)) > 0 from pg_class where relam = 403 and relkind = 'i' and relpersistence = 'p';
@@ -84,6 +89,7 @@ beforeAll(async () => {
     "create table names as select md5(n::text) from generate_series(1, 999) as n",
   );
   await sql("sorted", "create index on names (md5)");
+  await sql("postgres", "alter database sorted set default_transaction_read_only = on");
   note(`the data has ${await sql("shop", "select pg_size_pretty(pg_database_size('shop'))")}`);
   await rows.start();
   await place.use();
@@ -124,8 +130,7 @@ it("goes on with version 16 if the converting member is killed", async () => {
   const { code, text } = await deploying;
   expect([code, text]).toEqual([1, expect.stringContaining("PostgreSQL 16 goes on")]);
   expect(await rows.lost()).toEqual([]);
-  const streams = "select count(*) from pg_stat_replication where state = 'streaming'";
-  await waitFor("both replicas", patience, async () => (await sql("postgres", streams)) === "2");
+  await bothReplicas();
 });
 
 it("upgrades to 18 in the next deploy, between two backups", async () => {
@@ -147,15 +152,16 @@ it("upgrades to 18 in the next deploy, between two backups", async () => {
   await sql("postgres", "drop database copy");
 });
 
-it("goes back to 16 by the command of the manual, with the rows from before the upgrade", async () => {
+it("goes back to 16 by one edit, with the rows from before the upgrade, between two backups", async () => {
   await sql("shop", "create table later ()");
-  const undo = ["exec", "db", "python3", "-B", "/program/upgrade.py", "undo"];
-  await expect(covey(...undo)).rejects.toThrow("add --yes");
   const isCurrent =
     "select count(*) from pg_stat_replication where replay_lag < '1s' or replay_lag is null";
   await waitFor("both replicas", patience, async () => (await sql("postgres", isCurrent)) === "2");
-  expect(await covey(...undo, "--yes")).toContain("Write version: 16");
-  await waitFor("version 16", patience, async () => (await major()) === "16");
+  const before = (await covey.json("volumes backups", "db")).map(({ id }) => id);
+  expectDone(await deploy({ upgradeTo: 18, undoUpgrade: true }));
+  expect(await major()).toBe("16");
+  const after = await covey.json("volumes backups", "db");
+  expect(after.filter(({ id }) => !before.includes(id)).length).toBeGreaterThanOrEqual(2);
   expectDone(await deploy({ version: 16 }));
   expect(await sql("shop", "select to_regclass('later') is null")).toBe("t");
   await expectSound();

@@ -44,6 +44,10 @@ describe("addPostgres", () => {
       run_on_deploy: true,
       backs_up: [expect.stringContaining("covey_volume")],
     });
+    expect(job({ upgradeTo: 18, undoUpgrade: true, backup })).toMatchObject({
+      container: { entrypoint: ["sh", "/upgrade.sh", "undo", "18"] },
+      backs_up: [expect.stringContaining("covey_volume")],
+    });
     expect(job({ upgradeTo: 18 })).not.toHaveProperty("backs_up");
     expect(() => job({ version: 18 })).toThrow("the program has no job");
   });
@@ -112,6 +116,7 @@ describe("addPostgres", () => {
   it.each<[PostgresProps, string]>([
     [{ pointInTime: true }, "pointInTime needs backup"],
     [{ version: 16, upgradeTo: 18 }, "upgradeTo also applies to a new database; remove version"],
+    [{ version: 16, undoUpgrade: true }, "undoUpgrade needs the upgradeTo that it undoes"],
     [{ upgradeTo: 18.1 }, "upgradeTo is 18.1, must be a whole number"],
     [
       { backup, pointInTime: true, parameters: { Archive_Command: "true" } },

@@ -84,8 +84,7 @@ export class Postgres implements Usable {
     this.link = `${this.service.link}--primary`;
     // New data must not find what Patroni has noted in Consul about deleted data.
     this.service.resource.addOverride("env.DATA_UID", this.volume.resource.uid);
-    if (props.upgradeTo !== undefined)
-      addUpgrade(this.#server, props.upgradeTo, Boolean(props.backup));
+    addUpgrade(this.#server, props, Boolean(props.backup));
     for (const text of ignoredParameters(props.parameters ?? {}))
       Annotations.of(this.service).addWarning(`${this.#set.title}: ${text}`);
   }

@@ -16,13 +16,23 @@ export interface VersionProps {
    * @default the data keeps its version
    */
   readonly upgradeTo?: number;
+  /**
+   * Beside `upgradeTo`: the deploy goes back to the data from before that upgrade. Only the backup that
+   * it makes first has the commits since.
+   * @default false
+   */
+  readonly undoUpgrade?: boolean;
 }
 
 /** @throws Error if the props contradict each other */
 export function versionOf(
   title: string,
-  { version, upgradeTo }: VersionProps,
+  { version, upgradeTo, undoUpgrade }: VersionProps,
 ): Pick<ServiceProps, "env" | "mayUpdate"> {
+  if (undoUpgrade && upgradeTo === undefined)
+    throw new Error(
+      `${title}: undoUpgrade needs the upgradeTo that it undoes; remove it, or add that`,
+    );
   if (version !== undefined && upgradeTo !== undefined)
     throw new Error(`${title}: upgradeTo also applies to a new database; remove version`);
   const [prop, wanted] = upgradeTo === undefined ? ["version", version] : ["upgradeTo", upgradeTo];
@@ -38,12 +48,14 @@ export function versionOf(
   };
 }
 
-/** The deploy waits for this job, and shows why an upgrade has failed. */
+/** The deploy waits for this job, and shows why an upgrade or its undo has failed. */
 export function addUpgrade(
   { cluster, members, props, port }: DatabaseServer,
-  version: number,
+  { upgradeTo, undoUpgrade }: VersionProps,
   hasBackup: boolean,
 ): void {
+  if (upgradeTo === undefined) return;
+  const entrypoint = ["sh", "/upgrade.sh", undoUpgrade ? "undo" : "upgrade", `${upgradeTo}`];
   cluster.addJob(`${members.service.name}-upgrade`, {
     runOnDeploy: true,
     // No replay of the log crosses an upgrade.
@@ -54,7 +66,7 @@ export function addUpgrade(
     ...given(props, "registryAuth", "constraints"),
     cpus: 0.01,
     memory: Size.mebibytes(32),
-    container: { entrypoint: ["sh", "/upgrade.sh", `${version}`], user: "postgres", workdir: "/" },
+    container: { entrypoint, user: "postgres", workdir: "/" },
     files: { "/upgrade.sh": File.program(join(__dirname, "program/upgrade.sh")) },
     env: { PGHOST: members.hostForClients("primary"), PGPORT: `${port}`, PGUSER: "postgres" },
     secrets: { "postgres-password": members.password() },

@@ -19,6 +19,7 @@ from pg_database where datname = current_database() and datcollversion <> pg_dat
 REBUILD = """
 set synchronous_commit = local;
 set statement_timeout = 0;
+set default_transaction_read_only = off;
 select format('reindex database %I', current_database()) \\gexec
 """
 REBUILDS_WITHIN_S = 24 * 3600

@@ -3,6 +3,7 @@
 import glob
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -25,11 +26,23 @@ def run(command, target):
     if ended.returncode == 0:
         return
     lines = [line for line in ended.stdout.splitlines() if line.strip() and not line.endswith(" ok")]
-    # pg_upgrade names a file with the objects that are in the way, and that file goes with the folder.
+    # pg_upgrade only names the files with the cause, and they go with the folder.
     for report in glob.glob(f"{target}/pg_upgrade_output.d/*/*.txt"):
-        with open(report, errors="replace") as file:
-            lines += file.read().splitlines()[:10]
+        lines += lines_of(report)[:10]
+    for log in re.findall(r'last few lines of "(.+?)"', ended.stdout)[:1]:
+        lines += causes_in(lines_of(log))
     raise Failed("\n".join(lines[-25:]))
+
+
+def lines_of(path):
+    with open(path, errors="replace") as file:
+        return [line.rstrip() for line in file if line.strip()]
+
+
+def causes_in(log):
+    # pg_restore names the database and the object, and then quotes a statement of any length.
+    places = [line for line in log if re.search("connecting to new database|from TOC entry", line)]
+    return places[-2:] + ([line for line in log if re.search("error:|FATAL:", line)] or log)[-5:]
 
 
 def found(version):

@@ -1,13 +1,12 @@
 # Begins a switch to another major version.
 #
-# `step VERSION RUN` runs in the primary, again and again for one run of the job, and prints one text as JSON.
-# `undo` runs in any member.
+# Its arguments are `upgrade|undo VERSION RUN`. The primary runs it again and again for one run of the job, and it
+# prints one text as JSON.
 
 import json
 import os
 import shutil
 import sys
-import time
 
 import collations
 import convert
@@ -19,6 +18,12 @@ from settings import patroni_config
 from store import Store, status_at
 
 LONG_S = 24 * 3600
+# The upgrade is done by then, so a table whose index calls a broken function only goes without statistics.
+ANALYZE = r"""
+\set ON_ERROR_STOP off
+set statement_timeout = 0;
+select format('analyze %s', oid::regclass) from pg_class where relkind in ('r', 'm', 'p') \gexec
+"""
 OBSTACLES = """
 select coalesce(json_agg(what), '[]') from (
   select format('the logical replication slot %L', slot_name) from pg_replication_slots where slot_type = 'logical'
@@ -52,8 +57,6 @@ class Database:
 def check(database, version):
     if version not in data.installed_versions():
         raise Failed(f"the image has only PostgreSQL {', '.join(data.installed_versions())}: choose one of those")
-    if lagging := database.lagging():
-        raise Failed(f"{lagging} does not replicate: bring it back, and deploy again")
     if obstacles := collations.ask("postgres", OBSTACLES):
         raise Failed(f"an upgrade cannot take {', '.join(obstacles)} along: remove that, and deploy again")
     needed = int(data.psql("dbname=postgres", "select sum(pg_database_size(oid)) from pg_database", within_s=LONG_S))
@@ -64,52 +67,41 @@ def check(database, version):
     convert.check(version)
 
 
-def step(version, run):
+def begin_upgrade(database, version, run):
+    check(database, version)
+    # The shutdown has less to write after this.
+    data.psql("dbname=postgres", "checkpoint", within_s=LONG_S)
+    database.begin(version=version, holder=database.name, run=run)
+
+
+def begin_undo(database, _version, run):
+    last = database.last
+    if not last or int(last["former"]) > int(last["version"]):
+        raise Failed("the members keep no data from before an upgrade: remove undoUpgrade, and restore a backup")
+    database.begin(version=last["former"], holder=last["holder"], run=run)
+
+
+def step(direction, version, run):
     database = Database()
     record = database.keys.json(switch.KEY)
-    if int(data.version()) >= int(version):
+    is_undo, is_upgraded = direction == "undo", int(data.version()) >= int(version)
+    if is_upgraded != is_undo:
         if database.last.get("run") == run:
             if lagging := database.lagging():
-                return f"waits: PostgreSQL {version} runs, and {lagging} copies the data"
+                return f"waits: PostgreSQL {data.version()} runs, and {lagging} copies the data"
             for name in collations.ask("postgres", data.DATABASES):
-                data.psql(data.target_of(name), "set statement_timeout = 0; analyze", within_s=LONG_S)
+                data.psql(data.target_of(name), ANALYZE, within_s=LONG_S)
         return f"done: the data has PostgreSQL {data.version()}"
     if record.get("run") == run and record["state"] == "failed":
         raise Failed(record["why"])
     if not switch.is_under_way(record):
-        check(database, version)
-        # The shutdown has less to write after this.
-        data.psql("dbname=postgres", "checkpoint", within_s=LONG_S)
-        database.begin(version=version, holder=database.name, run=run)
+        if lagging := database.lagging():
+            raise Failed(f"{lagging} does not replicate: bring it back, and deploy again")
+        (begin_undo if is_undo else begin_upgrade)(database, version, run)
     return "waits: the checks have passed, and the members stop"
 
 
-def undo(is_meant):
-    database = Database()
-    last = database.last
-    if not last or int(last["former"]) > int(last["version"]) or "UPGRADES" not in os.environ:
-        raise Failed("the members keep no data from before an upgrade: restore a backup or a time instead")
-    if not is_meant:
-        raise Failed(f"this goes back to PostgreSQL {last['former']}, without all commits since the upgrade: add --yes")
-    if lagging := database.lagging():
-        raise Failed(f"{lagging} does not replicate: bring it back first")
-    database.begin(version=last["former"], holder=last["holder"])
-    while switch.is_under_way(record := database.store.read().json(switch.KEY)):
-        time.sleep(1)
-    if record["state"] == "failed":
-        raise Failed(f"{record['why']}, so PostgreSQL {last['version']} goes on")
-    print(f"PostgreSQL {last['former']} starts. Write version: {last['former']} in place of upgradeTo, and deploy.")
-    print(f"Then run 'covey volumes backup NAME', because the newest backup has PostgreSQL {last['version']}.")
-
-
-if sys.argv[1] == "step":
-    try:
-        print(json.dumps(step(*sys.argv[2:])))
-    except (Failed, OSError) as why:
-        print(json.dumps(f"failed: {why}\nPostgreSQL {data.version()} goes on, with all its data."))
-else:
-    data.become_postgres()
-    try:
-        undo("--yes" in sys.argv)
-    except (Failed, OSError) as why:
-        sys.exit(f"covey: {why}")
+try:
+    print(json.dumps(step(*sys.argv[1:])))
+except (Failed, OSError) as why:
+    print(json.dumps(f"failed: {why}\nPostgreSQL {data.version()} goes on, with all its data."))

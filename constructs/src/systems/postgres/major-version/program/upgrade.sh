@@ -1,13 +1,13 @@
 #!/bin/sh
-# Asks the primary to upgrade the data to the version $1, and waits for the end. The members have no
-# door for orders, so the superuser's session starts their program.
+# Asks the primary for the upgrade to the version $2 or for its undo, as $1 says, and waits for the end.
+# The members have no door for orders, so the superuser's session starts their program.
 set -u
 
 # The dot keeps line breaks at the password's end.
 PGPASSWORD=$(cat /run/secrets/postgres-password && echo .)
 export PGPASSWORD="${PGPASSWORD%.}" PGOPTIONS="-c synchronous_commit=local -c statement_timeout=0"
 primary="dbname=postgres target_session_attrs=read-write connect_timeout=3 keepalives_idle=5 keepalives_interval=2"
-step="python3 -B /program/upgrade.py step $1 $(cat /proc/sys/kernel/random/uuid)"
+step="python3 -B /program/upgrade.py $1 $2 $(cat /proc/sys/kernel/random/uuid)"
 
 said=
 while :; do
