@@ -1,4 +1,5 @@
 /** Ten stories of the model of recovery, on the real PostgreSQL with the real restic. */
+import { Size } from "@covey/constructs";
 import { coveredPeriods } from "../../../agent/src/contract/text/backup-list";
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { type Event, storyOf } from "../../../agent/test/recovery/stories";
@@ -8,9 +9,9 @@ import { LabCluster } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { RealOperator } from "./real-operator";
 
-jest.setTimeout(3_600_000);
+jest.setTimeout(7_200_000);
 
-const place = new LabCluster({ voters: 1, diskMib: 32_768 });
+const place = new LabCluster({ voters: 1, memory: Size.gibibytes(8), diskMib: 65_536 });
 let image = "";
 
 const steps: Record<Event, (user: RealOperator, random: SeededRandom) => Promise<unknown>> = {
@@ -58,17 +59,41 @@ afterAll(() => place.down());
 const seeds =
   process.env["COVEY_SEED"]?.split(",") ?? Array.from({ length: 10 }, (_, n) => `${n + 1}`);
 
-it.each(seeds)("is exact in the story of COVEY_SEED=%s", async (seed) => {
-  const { members, story } = storyOf(seed);
-  const [user, random] = [new RealOperator(place, `db${seed}`, members), new SeededRandom(seed)];
-  expectDone(await place.deploy((cluster) => user.declare(cluster, image)));
+// A story waits most of the time, so five run at once, each on a PostgreSQL of its own.
+const rounds = seeds.flatMap((_, n) => (n % 5 === 0 ? [seeds.slice(n, n + 5)] : []));
+
+describe.each(rounds.map((round) => [round]))("the seeds %j", (round) => {
+  const plays = new Map<string, Promise<void>>();
+
+  beforeAll(async () => {
+    const users = round.map((seed) => new RealOperator(place, `db${seed}`, storyOf(seed).members));
+    expectDone(
+      await place.deploy((cluster) => {
+        users.forEach((user, n) => user.declare(cluster, image, 5432 + n));
+      }),
+    );
+    round.forEach((seed, n) => plays.set(seed, play(seed, users[n]!)));
+    await Promise.allSettled(plays.values());
+  });
+
+  it.each(round)("is exact in the story of COVEY_SEED=%s", (seed) =>
+    expect(plays.get(seed)).resolves.toBeUndefined(),
+  );
+});
+
+async function play(seed: string, user: RealOperator): Promise<void> {
+  const [{ story }, random] = [storyOf(seed), new SeededRandom(seed)];
   await user.sql("create table rows (n serial)");
   const periods = async () => coveredPeriods(await user.backups());
   let known = await periods().catch(() => []);
   for (const [number, event] of (["write", "back up", ...story] as const).entries()) {
     const step = `step ${number}, ${event}`;
     process.stderr.write(`model-seeds: seed ${seed}, ${step}\n`);
-    await steps[event](user, random.fork(`${number}`));
+    await steps[event](user, random.fork(`${number}`)).catch(async (error: unknown) => {
+      process.stderr.write(`model-seeds: seed ${seed} fails: ${String(error)}\n`);
+      process.stderr.write(await place.evidence([`logs ${user.name} --tail 40`]));
+      throw error;
+    });
     if (number === 0) continue;
     const now = await periods();
     const lost = known.filter(
@@ -86,4 +111,4 @@ it.each(seeds)("is exact in the story of COVEY_SEED=%s", async (seed) => {
   );
   for (let left = Math.min(3, covered.length); left > 0; left--)
     await user.restoreTo(random.pick(covered), true);
-});
+}

@@ -14,9 +14,9 @@ interface Moment {
 }
 
 const clock = `select to_char(clock_timestamp() at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`;
-/** It compresses to more than the archive takes. */
-const noise = `select pg_logical_emit_message(true, 'noise',
-  (select string_agg(gen_random_uuid()::text, '') from generate_series(1, 1200000)))`;
+/** It compresses to more than the archive takes. It has many records, as a large UPDATE has. */
+const noise = `do $$ begin for n in 1..2000 loop perform pg_logical_emit_message(true, 'noise',
+  (select string_agg(gen_random_uuid()::text, '') from generate_series(1, 1000))); end loop; end $$`;
 
 export class RealOperator {
   readonly truth: Moment[] = [];
@@ -29,10 +29,11 @@ export class RealOperator {
     private readonly members: number,
   ) {}
 
-  declare(cluster: Cluster, image: string): void {
+  declare(cluster: Cluster, image: string, port: number): void {
     cluster.addPostgres(this.name, {
-      ...{ image, members: this.members, size: "640MiB", memory: "512MiB", startEmpty: true },
-      ...({ onDestroy: "delete", deleteAfter: "0s", pointInTime: { archive: "16MiB" } } as const),
+      ...{ image, port, members: this.members, size: "640MiB", memory: "512MiB" },
+      startEmpty: true,
+      ...({ onDestroy: "delete", deleteAfter: "0s", pointInTime: { archive: "32MiB" } } as const),
       parameters: { wal_keep_size: "64MB", max_wal_size: "32MB" },
       backup: { every: Schedule.cron("0 0 29 2 *"), keep: 2, drill: false },
     });
@@ -75,8 +76,9 @@ export class RealOperator {
 
   async withoutRepository(work: () => Promise<unknown>): Promise<void> {
     const host = this.place.lab.host("h1");
-    await host.shell("mv /tmp/backups /tmp/away");
-    await work().finally(() => host.shell("rm -rf /tmp/backups && mv /tmp/away /tmp/backups"));
+    const own = `/tmp/backups/volume-${this.name}`;
+    await host.shell(`mv ${own} ${own}.away`);
+    await work().finally(() => host.shell(`rm -rf ${own} && mv ${own}.away ${own}`));
   }
 
   async failOver(): Promise<void> {
@@ -100,15 +102,10 @@ export class RealOperator {
   /** A refusal must leave the rows alone. */
   async restoreTo({ time, rows }: Moment, mustWork: boolean): Promise<void> {
     const [sinceMs, before] = [Date.now(), await this.#rows().catch(() => undefined)];
-    const { code, stderr } = await this.place.covey.tries(
-      "volumes",
-      "restore",
-      this.name,
-      "--time",
-      time,
-    );
+    const { code, stderr } = await this.place.covey
+      .with({ deadlineMs: 900_000 })
+      .tries("volumes", "restore", this.name, "--time", time);
     if (code !== 0 && mustWork) throw new Error(stderr);
-    if (code !== 0) await this.#inMembers("rm -f /data/filler");
     await this.#settle(code === 0 ? sinceMs : 0);
     const wanted = code === 0 ? rows : before;
     if (wanted !== undefined) expect([time, await this.#rows()]).toEqual([time, wanted]);
@@ -144,11 +141,11 @@ export class RealOperator {
   /** `replacedMs`: when the data was replaced, which Covey follows with a backup. */
   async #settle(replacedMs = 0): Promise<void> {
     const streams = "select count(*) from pg_stat_replication where state = 'streaming'";
-    await waitFor(
-      "the members",
-      patience,
-      async () => (await this.sql(streams)) === `${this.members - 1}`,
-    );
+    await waitFor("the members", patience, async () => {
+      // A refusal leaves the volume full, and an undo may bring the full one back.
+      await this.#inMembers("rm -f /data/filler");
+      return (await this.sql(streams)) === `${this.members - 1}`;
+    });
     await waitFor("the backups", patience, async () => {
       const { open } =
         (await this.place.covey.json("jobs")).find(
