@@ -22,7 +22,7 @@ const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
 export const domain = "shop.example.test";
 export const secondDomain = "outlet.example.test";
 const docker = ["-H", `unix://${dockerSocket}`];
-const base = { official: "debian:bookworm-slim", local: "covey-system-base:1" };
+const restic = "restic/restic:0.18.1";
 const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
 export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
@@ -55,7 +55,8 @@ export class TutorialReader {
   #https = "";
   /** The local image for each official one. */
   #images: Readonly<Record<string, string>> = {};
-  #isBaseOurs = false;
+  /** The official names that this reader has given to images in the user's own Docker. */
+  readonly #ownTags: string[] = [];
   #lastSaid = "";
 
   private constructor(private readonly user: NewUser) {
@@ -90,7 +91,7 @@ export class TutorialReader {
     this.#images = {
       [defaultImageTable.haproxy.image]: await ensureHaproxyImage(quiet),
       [defaultImageTable.postgres.image]: await ensurePostgresBase(quiet),
-      "restic/restic:0.18.1": await ensureResticImage(quiet),
+      [restic]: await ensureResticImage(quiet),
     };
     await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib, cloud });
     const [packed] = await Promise.all([packForNpm(user.folder), this.#provideImages()]);
@@ -119,7 +120,7 @@ export class TutorialReader {
 
   async leave(): Promise<void> {
     await this.lab.down();
-    if (this.#isBaseOurs) await run("docker", [...docker, "rmi", "--no-prune", base.official]);
+    for (const tag of this.#ownTags) await run("docker", [...docker, "rmi", "--no-prune", tag]);
     this.user.leave();
   }
 
@@ -223,8 +224,16 @@ export class TutorialReader {
 
   /** No registry can be reached, so local images get the names of the official ones. */
   async #provideImages(): Promise<void> {
-    this.#isBaseOurs = (await attempt("docker", [...docker, "inspect", base.official])).code !== 0;
-    if (this.#isBaseOurs) await run("docker", [...docker, "tag", base.local, base.official]);
+    // The user's Docker builds the app, and `covey rebuild` runs restic in it.
+    const ofUser = {
+      "debian:bookworm-slim": "covey-system-base:1",
+      [restic]: await ensureResticImage(quiet),
+    };
+    for (const [official, local] of Object.entries(ofUser)) {
+      if ((await attempt("docker", [...docker, "inspect", official])).code === 0) continue;
+      await run("docker", [...docker, "tag", local, official]);
+      this.#ownTags.push(official);
+    }
     await standInForImages({ hosts: this.servers }, this.#images, this.user.home);
   }
 

@@ -35,7 +35,7 @@ describeWith("a lab", missingForLab, "two stacks in one cluster", () => {
       covey_image: { app: { ...place, folder: "app" } },
       covey_service: { app: { ...place, image } },
       covey_job: { app: { ...place, image } },
-      covey_volume: { app: { ...place, size_mib: 64 } },
+      covey_volume: { app: { ...place, size_mib: 64, without_backup: true } },
       covey_role: { app: { ...place, name: `eng/${name}` } },
     });
   }

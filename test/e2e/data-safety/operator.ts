@@ -290,7 +290,7 @@ export class Operator {
   }
 
   /**
-   * All disks are lost. The same program starts with empty files and backs them up, and only then
+   * All disks are lost. The program asks for empty files and backs them up, and only then
    * does the operator restore them. The database comes back by `restoreFrom`.
    */
   async rebuild(): Promise<void> {
@@ -300,6 +300,7 @@ export class Operator {
     for (const host of site.hosts) await host.shell("rm -rf /var/lib/covey/lab/*.volumes");
     Object.assign(site.program, {
       databaseFrom: db.id,
+      startEmpty: true,
       renamedFrom: undefined,
       postgresWas: undefined,
     });

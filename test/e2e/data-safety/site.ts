@@ -49,6 +49,8 @@ export class Site {
     volume: "files",
     renamedFrom: undefined as string | undefined,
     sizeMiB: 64,
+    /** The files start empty, although their repository has data. */
+    startEmpty: false,
     /** The files leave the Ceph, if there is one. */
     isLocal: false,
     members: 3,
@@ -81,7 +83,7 @@ export class Site {
   }
 
   async deploy(): Promise<void> {
-    const { volume, renamedFrom, sizeMiB, members, databaseFrom } = this.program;
+    const { volume, renamedFrom, sizeMiB, startEmpty, members, databaseFrom } = this.program;
     const { postgres, postgresWas, hasShop } = this.program;
     this.place.write((cluster) => {
       const images = this.programs.ceph;
@@ -90,6 +92,7 @@ export class Site {
       const bucket = storage?.addBucket("backups");
       const files = cluster.addVolume(volume, {
         size: Size.mebibytes(sizeMiB),
+        startEmpty,
         ...(storage && !this.program.isLocal && { storage }),
         backup: { ...this.backup("files"), ...bucket?.repository("files") },
         ...(renamedFrom !== undefined && { renamedFrom }),
