@@ -48,6 +48,24 @@ it.each(["db:old", "built:on-top"])("moves data from %s only with a yes", async 
   expect(await plan({ ...defaults, image: "db:mended" }, state)).toEqual(["db:mended", ""]);
 });
 
+it.each([
+  [[0, 1, 0], "db:old"],
+  [[0, 2], "db:old"],
+  [[0, 0], "db:new"],
+])("asks each member, because a replica may lag: %j", async (codes, image) => {
+  const state = await terraform.apply({ ...service, image: "db:old" });
+  cluster.tasksOf.set(
+    "web",
+    codes.map((_, n) => ({ id: `${n}`, state: "TASK_RUNNING" })),
+  );
+  jest
+    .mocked(runCommand)
+    .mockImplementation((_reach, task) =>
+      Promise.resolve({ exitCode: codes[Number(task)]!, output: "No." }),
+    );
+  expect((await plan(defaults, state))[0]).toBe(image);
+});
+
 describe("the plan of a renamed system", () => {
   const renamed = {
     name: "shop-db",

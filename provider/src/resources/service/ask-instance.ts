@@ -1,4 +1,4 @@
-/** Lets a running instance judge a plan, because only it can see the service's data. */
+/** Lets running instances judge a plan, because only they can see the service's data. */
 import { runCommand } from "../../client";
 import { type DeferrableContext, isUnknown, PluginError } from "../../plugin";
 import { accessOf } from "../cluster-client";
@@ -13,13 +13,23 @@ type Context = DeferrableContext<ProviderData>;
 
 const answerWithinMs = 60_000;
 const connectMs = 5000;
+/** No volume has more members, and an agent runs no more commands at once. */
+const askedMost = 32;
 
-/** `objection` undefined: it agrees. undefined: no instance has given an answer. */
-export async function askInstance(
+/** `objection` undefined: the instance agrees. */
+interface Answer {
+  readonly objection: string | undefined;
+}
+
+/**
+ * Asks all running instances, because a replica that lags may lack the data that objects.
+ * undefined: none objects, but one has given no answer, or none runs.
+ */
+export async function askInstances(
   context: Context,
   { name, cluster }: Pick<ServiceModel, "name" | "cluster">,
   command: ServicePlan["may_update"],
-): Promise<{ readonly objection: string | undefined } | undefined> {
+): Promise<Answer | undefined> {
   if (command === null || !allKnown(command)) return undefined;
   const tasks = await askBriefly(
     context,
@@ -27,13 +37,25 @@ export async function askInstance(
     (client, call) => client.tasks(name, call),
     connectMs,
   );
-  const task = tasks?.find(({ state, healthy }) => state === "TASK_RUNNING" && healthy !== false);
-  if (!task) return undefined;
+  const running = (tasks ?? [])
+    .filter(({ state, healthy }) => state === "TASK_RUNNING" && healthy !== false)
+    .slice(0, askedMost);
+  const answers = await Promise.all(running.map(({ id }) => ask(context, cluster, id, command)));
+  const objecting = answers.find((one) => one?.objection !== undefined);
+  return objecting ?? (answers.includes(undefined) ? undefined : answers[0]);
+}
+
+async function ask(
+  context: Context,
+  cluster: string,
+  task: string,
+  command: readonly string[],
+): Promise<Answer | undefined> {
   const access = accessOf(cluster);
   const reach = { ...access, timeoutMs: connectMs, route: wayToAgents(access) };
   try {
     const { signal } = deadlineIn(answerWithinMs, context.signal);
-    const { exitCode, output } = await runCommand(reach, task.id, command, signal);
+    const { exitCode, output } = await runCommand(reach, task, command, signal);
     if (exitCode === 0) return { objection: undefined };
     return exitCode === 1 ? { objection: output.trim().split("\n").at(-1) } : undefined;
   } catch (error) {
@@ -51,7 +73,7 @@ export async function refuseIfUnfit(
   const asked = prior ? ofUpdate(planned, prior) : ofRename(planned);
   if (!asked) return;
   for (const command of asked.commands) {
-    const { objection } = (await askInstance(context, asked, command)) ?? {};
+    const { objection } = (await askInstances(context, asked, command)) ?? {};
     if (objection !== undefined)
       throw new PluginError(
         `Service '${String(planned.name)}' does not fit its data`,

@@ -81,7 +81,8 @@ export async function lacksRoomForSuccessor(
   // Under another name it counts on no room of the old instances. Shared ports need no room.
   const successor = {
     ...planned,
-    name: "covey-successor",
+    // A principal with scopes may ask only about names in them.
+    name: `${typeof planned.scope === "string" ? planned.scope : "covey"}-covey-successor`,
     scale: null,
     yields: null,
     shared_ports: null,

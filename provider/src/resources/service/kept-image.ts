@@ -10,7 +10,7 @@ import { askBriefly } from "../plan/ask-briefly";
 import type { Declared } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import { takenBy } from "../volume/renames";
-import { askInstance } from "./ask-instance";
+import { askInstances } from "./ask-instance";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
@@ -64,11 +64,11 @@ async function reasonToStay(
     return isFormer
       ? `The default for new data is ${String(image)}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${String(image)}"; ${manual}.`
       : undefined;
-  const answer = await askInstance(context, prior, command);
+  const answer = await askInstances(context, prior, command);
   if (answer) return answer.objection;
   // Data that is on the default already needs no proof, and may need the new build to come back.
   if (!isFormer && !wasKept && prior.may_change_image !== null) return undefined;
-  return "No instance could say whether its data may move, so the next plan asks again.";
+  return "Not every instance could say whether its data may move, so the next plan asks again.";
 }
 
 /** Warns if a new service with `former_images` gets data, whose version the state does not tell. */
