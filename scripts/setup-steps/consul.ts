@@ -16,7 +16,10 @@ export async function ensureConsul(): Promise<string> {
   const supply = consulSupply((name) => process.env[name]);
   try {
     const target = await cachedConsul(here, platform);
-    const { path } = await supply.fetch(platform, { prefix: target }, { info: say });
+    const fetch = (like?: string) =>
+      supply.fetch(platform, { prefix: target, like }, { info: say });
+    // A deploy would fail here, but Debian's old Consul is good enough for tests.
+    const { path } = await fetch().catch(() => fetch("1.8"));
     // Under the plain name every test finds it, also with the provider of an earlier release.
     await moveIntoPlace(path, target);
     return target;

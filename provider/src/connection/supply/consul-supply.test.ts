@@ -127,9 +127,10 @@ test("a mirror's file is used only where it is what HashiCorp published", async 
   expect(remains()).toEqual([]);
 });
 
-test("where one source fails the next is asked, and who deploys is told why", async () => {
-  const supply = new ConsulSupply([hashicorpRelease(`${mirror}/none`, release), second]);
-  const { news } = await supply.fetch(x64, wanted, operation);
+test("where one fitting source fails the next is asked, and who deploys is told why", async () => {
+  const near = { ...second, version: "1.98.0" };
+  const supply = new ConsulSupply([hashicorpRelease(`${mirror}/none`, release), near]);
+  const { news } = await supply.fetch(x64, { ...wanted, like: "1.99.0" }, operation);
   expect(news).toMatch(
     /^Debian's Consul was downloaded from a mirror and verified\..* Other sources failed before: HashiCorp's Consul 1\.99\.0: http:.*: it answered 404\.$/,
   );
@@ -149,12 +150,10 @@ describe("over several deploys", () => {
     expect((await deploy(mirror)).path).toBe(target);
   });
 
-  test("the fallback is reported each time, and a new cluster gets the pin once it can", async () => {
-    await deploy(`${mirror}/none`);
-    expect(await deploy(`${mirror}/none`)).toEqual({
-      path: fallback,
-      news: expect.stringMatching(/is taken from .* failed before: .*404/) as string,
-    });
+  test("a new cluster gets the pin or nothing, also if the cache has an old Consul", async () => {
+    await expect(deploy(`${mirror}/none`)).rejects.toThrow(/404$/);
+    await deploy(mirror, "1.8.7");
+    await expect(deploy(`${mirror}/none`)).rejects.toThrow(/404$/);
     expect((await deploy(mirror)).path).toBe(target);
     expect(await deploy(`${mirror}/none`)).toEqual({ path: target });
   });
@@ -191,8 +190,9 @@ test("a failure names all that was tried, and stands for all nodes of the deploy
     name: "NotFetched",
     message: expect.stringMatching(/none\/.*404; .*nothing\/.*404$/) as string,
   };
-  await expect(supply.fetch(x64, wanted, operation)).rejects.toMatchObject(failed);
-  await expect(supply.fetch(x64, wanted, operation)).rejects.toMatchObject(failed);
+  const joining = { ...wanted, like: release.version };
+  await expect(supply.fetch(x64, joining, operation)).rejects.toMatchObject(failed);
+  await expect(supply.fetch(x64, joining, operation)).rejects.toMatchObject(failed);
   expect(asked).toHaveLength(2);
 });
 

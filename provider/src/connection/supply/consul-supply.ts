@@ -53,7 +53,7 @@ const failureStandsMs = 60_000;
 export class ConsulSupply {
   readonly #asked = new Map<string, Promise<Supplied>>();
 
-  /** @param sources asked in order until one has it */
+  /** @param sources a new cluster takes only the first; the others are for clusters that run their version */
   constructor(private readonly sources: readonly Source[]) {}
 
   /** Rejects with NotFetched if no source has a fitting Consul for the platform. */
@@ -106,7 +106,7 @@ export class ConsulSupply {
   }
 
   #sourcesFor({ like }: Wanted): readonly Source[] {
-    if (like === undefined) return this.sources;
+    if (like === undefined) return this.sources.slice(0, 1);
     return this.sources
       .filter(({ version }) => worksWith(version, like))
       .sort((a, b) => seriesBetween(a.version, like) - seriesBetween(b.version, like));
