@@ -5,6 +5,7 @@ import type { OneNode } from "./one-node";
 export const findWeb = {
   name: "asking",
   command: ["sh", "-c", "until busybox ping -c 1 -W 1 web; do sleep 0.2; done; sleep 3600"],
+  container: { cap_add: ["NET_RAW"] },
   ports: null,
   health: null,
 };

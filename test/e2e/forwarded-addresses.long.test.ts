@@ -43,7 +43,7 @@ const program: Program = (on, { Constraint, Health, Size }) => {
       { ...udp, hostPort: ownPorts.udp },
     ],
     links: { near, far },
-    container: { aliases: ["itself"] },
+    container: { aliases: ["itself"], capAdd: ["NET_RAW"] },
   });
 };
 

@@ -97,6 +97,7 @@ describeWith("sshd and docker", needs, "a cluster with a node on each kind of ho
       ...small,
       command: ["sleep", "100000"],
       everywhere: true,
+      container: { capAdd: ["NET_RAW"] },
       readiness: Health.command(["busybox", "ping", "-c", "1", "web"], { timeoutMs: 5000 }),
     });
     // Only an engine with SYS_PTRACE can run a command in the container of another user.

@@ -20,7 +20,8 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     const plain = engine.connect({ network: engine.cluster });
     const tmpfs = [{ path: "/run", sizeMiB: 2, options: ["exec", "uid=1000"] }];
     for (const network of ["bridge", "host"] as const) {
-      const spec = engine.task(network, { network, container: { aliases: ["My_Db"], tmpfs } });
+      const container = { aliases: ["My_Db"], tmpfs, capAdd: ["NET_RAW"] };
+      const spec = engine.task(network, { network, container });
       const id = await plain.create(spec);
       await plain.start(id);
       const inside = (...words: string[]) => docker("exec", id, "busybox", ...words);
@@ -29,6 +30,21 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
         expect(inside("ping", "-c1", name)).toContain(`(${own})`);
       expect(inside("grep", " /run ", "/proc/mounts")).toMatch(/^(?!.*noexec).*uid=1000/);
     }
+  });
+
+  it.each([
+    [{}, false],
+    [{ capAdd: ["NET_ADMIN"], capDrop: ["CHOWN"] }, false],
+    [{ capAdd: ["NET_RAW"] }, true],
+  ])("with %j have raw sockets: %s", async (container, hasRaw) => {
+    const plain = engine.connect();
+    const id = await plain.create(engine.task("raw", { container }));
+    await plain.start(id);
+    const mask = docker("exec", id, "busybox", "grep", "CapEff", "/proc/self/status").split(
+      /\s/,
+    )[1];
+    // NET_RAW has the number 13 (linux/capability.h).
+    expect((BigInt(`0x${mask}`) >> 13n) & 1n).toBe(hasRaw ? 1n : 0n);
   });
 
   it("get every option their task asks for, and the process in them sees it", async () => {

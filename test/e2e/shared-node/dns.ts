@@ -17,7 +17,8 @@ const sayAddress = "until busybox ping -c 1 -W 1 web; do sleep 0.2; done; sleep 
 
 function asking(name: string, where: Record<string, unknown>): Record<string, unknown> {
   const command = ["sh", "-c", sayAddress];
-  return place.service({ name, command, ports: null, health: null, ...where });
+  const container = { cap_add: ["NET_RAW"], ...(where["container"] as object | undefined) };
+  return place.service({ name, command, ports: null, health: null, ...where, container });
 }
 
 /** A program that answers datagrams and accepts connections on the same port. */

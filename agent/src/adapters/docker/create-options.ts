@@ -231,14 +231,18 @@ function logConfigOf({ id, container }: TaskSpec, given: Given): HostConfig {
 }
 
 function rightsOf(options: ContainerOptions, { openFiles }: Given): HostConfig {
-  const { capAdd, capDrop, readOnlyRoot } = options;
+  const { capAdd, capDrop = [], readOnlyRoot } = options;
+  // With raw sockets, a container could forge its neighbours' packets and read those of its bridge.
+  const isDecided = [...(capAdd ?? []), ...capDrop].some(
+    (one) => one === "NET_RAW" || one === "ALL",
+  );
   const ulimits = [...(options.ulimits ?? [])];
   if (openFiles !== undefined && !ulimits.some(({ name }) => name === "nofile"))
     ulimits.push({ name: "nofile", soft: openFiles, hard: openFiles });
   return {
     ...(readOnlyRoot === undefined ? {} : { ReadonlyRootfs: readOnlyRoot }),
     ...(capAdd && { CapAdd: [...capAdd] }),
-    ...(capDrop && { CapDrop: [...capDrop] }),
+    CapDrop: isDecided ? [...capDrop] : [...capDrop, "NET_RAW"],
     ...(ulimits.length > 0 && {
       Ulimits: ulimits.map(({ name, soft, hard }) => ({ Name: name, Soft: soft, Hard: hard })),
     }),

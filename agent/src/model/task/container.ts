@@ -125,7 +125,7 @@ export const containerFields = {
     wire: 3,
     of: capability,
     max: limits.capabilities,
-    says: "Capabilities beside Docker's defaults, such as `NET_ADMIN`, or `ALL`.",
+    says: "Further capabilities, such as `NET_ADMIN`, or `ALL`. A container has Docker's defaults without `NET_RAW`.",
   }),
   capDrop: list({
     optional: true,
