@@ -1,6 +1,7 @@
 import { Construct } from "./engine";
 import { Framework as FrameworkResource } from "./generated/framework";
 import { dependOn } from "./depend-on";
+import { given } from "./given";
 import { checked, isLate, listOf } from "./late";
 import { readable } from "./literal";
 import type { Node, NodeReservation } from "./node";
@@ -18,6 +19,12 @@ export interface FrameworkProps {
    * @default weight 1 and no quota
    */
   readonly share?: RoleProps;
+  /**
+   * Its tasks may use the node's network, paths and devices, which equals root on the nodes. Tasks of
+   * Mesos' frameworks use the node's network unless they ask for a bridge.
+   * @default false
+   */
+  readonly mayEscape?: boolean;
   /** Calls per second to each agent. Further calls wait. @default no limit */
   readonly callsPerSecond?: number;
   /**
@@ -45,7 +52,7 @@ export class Framework extends Construct {
     super(scope, id);
     this.name = config.name;
     this.roles = listOf(config.roles ?? [this.name]);
-    const { callsPerSecond, commandImage } = config;
+    const { callsPerSecond } = config;
     if (this.roles.length === 0)
       throw new RangeError(`framework '${this.name}': roles is empty, at least one is needed`);
     checked(
@@ -61,7 +68,7 @@ export class Framework extends Construct {
       cluster: config.accessKey,
       roles: listOf(this.roles),
       ...(callsPerSecond !== undefined && { rate: { callsPerSecond } }),
-      ...(commandImage !== undefined && { commandImage }),
+      ...given(config, "commandImage", "mayEscape"),
     };
     this.resource = new FrameworkResource(
       this,

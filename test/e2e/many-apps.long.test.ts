@@ -26,6 +26,7 @@ const astray = "pr-10";
 const prodPage = "/order-of-prod/";
 
 let key: string;
+let previewKey = "";
 let traffic: Traffic[] = [];
 let talks: Talk[] = [];
 let tasksOfShop: string[];
@@ -43,7 +44,7 @@ async function runningTasks(scopes = /^(prod-|staging-|front$|db$)/) {
 
 /** The app answers at every host as soon as its deploy has ended. */
 async function deployApp(stage: string): Promise<Stack> {
-  const stack = site.blog(stage, key);
+  const stack = site.blog(stage, stage === "blog" ? key : previewKey);
   const deployed = await stack.deploy();
   expectDone(deployed);
   expect(deployed.text).not.toContain("Warning");
@@ -138,6 +139,18 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
     const roles = "services,jobs,images,volumes";
     await covey("principals", "set", "ci", "--may", `launch=${roles}`, "--may", `read=${roles}`);
     key = await covey("principals", "key", "ci");
+    const limits = ["--scopes", "pr-*", "--domains", previews.map(domainOf).join()];
+    await covey(
+      "principals",
+      "set",
+      "previews",
+      "--may",
+      `launch=${roles}`,
+      "--may",
+      `read=${roles}`,
+      ...limits,
+    );
+    previewKey = await covey("principals", "key", "previews");
     const mistaken = site.blog("blog", key, domainOf("prod"));
     await mistaken.synthesize();
     const { code, text } = await mistaken.terraform.plan();
@@ -147,7 +160,7 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
   });
 
   it("nine previews come and go, while the domain of a tenth leads elsewhere", async () => {
-    const stray = site.blog(astray, key);
+    const stray = site.blog(astray, previewKey);
     const [deployed] = await Promise.all([
       stray.deploy(),
       // Three pipelines run at a time, so some previews come while others go.

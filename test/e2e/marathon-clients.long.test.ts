@@ -173,7 +173,7 @@ beforeAll(async () => {
   asked = (await cluster.master()).name;
   writeFileSync(join(folder, "ca.pem"), cluster.ca);
   const tokens = [createHash("sha256").update(token).digest("hex")];
-  const rights = { read: ["services"], launch: ["services"] };
+  const rights = { read: ["services"], launch: ["services"], escape: ["services"] };
   await cluster.withClient((client) => client.putPrincipal({ name: "deployer", rights, tokens }));
   const config = join(cluster.agent(asked).dataDir, "agent.json");
   const words = [agentBundle, "mesos-door", "--listen", door, "--config", config];

@@ -155,13 +155,15 @@ describeWith("docker", dockerProbe, "the guides", () => {
 
   describe("the workflow", () => {
     let shop: NewUser;
-    let secrets: Record<string, string>;
+    const secrets: Record<string, Record<string, string>> = {};
     let storage: Record<string, string>;
 
     beforeAll(async () => {
       expectCode(0, await acme.script(blockOf("ci.md", "principals set")));
-      const key = readFileSync(join(acme.home, "ci.key"), "utf8");
-      secrets = { COVEY_ACCESS_KEY: key, STATE_KEY_ID: "id", STATE_SECRET_KEY: "key" };
+      for (const name of ["production", "previews"]) {
+        const key = readFileSync(join(acme.home, `${name}.key`), "utf8");
+        secrets[name] = { COVEY_ACCESS_KEY: key, STATE_KEY_ID: "id", STATE_SECRET_KEY: "key" };
+      }
       storage = await bucket.start();
       shop = await newProject("shop");
       write(shop, "main.ts", blockOf("ci.md", "S3Backend"));
@@ -191,7 +193,7 @@ describeWith("docker", dockerProbe, "the guides", () => {
       await expectAnswer("shop.example.org", { text: "first" });
       expectCode(0, await happens(events.schedule));
       expect([...bucket.objects.keys()]).toEqual(["/acme-state/shop/prod.tfstate"]);
-      expect(await covey("audit", "--by", "ci")).toContain("deployed service 'prod-web'");
+      expect(await covey("audit", "--by", "production")).toContain("deployed service 'prod-web'");
     });
 
     it("gives a pull request its preview, in which the branch's name stays text", async () => {
@@ -203,6 +205,33 @@ describeWith("docker", dockerProbe, "the guides", () => {
       const preview = (await covey.json("services")).find(({ spec }) => spec.name === "pr-12-web");
       expect(preview?.spec.env).toEqual({ BRANCH: branch });
       expect(existsSync(join(shop.folder, "ran"))).toBe(false);
+    });
+
+    it("refuses a pull request that deploys production, takes its domain or mounts the node", async () => {
+      const program = shop.text("main.ts");
+      for (const [from, to, refusal] of [
+        ["cluster.scope(stage)", 'cluster.scope("prod")', "limited to the scopes pr-*"],
+        [
+          "`${stage}.preview.example.org`",
+          '"www.example.org"',
+          "its domains are *.preview.example.org",
+        ],
+        [
+          "port: 8080,",
+          'port: 8080, container: { volumes: [{ source: "/", target: "/node" }] },',
+          "'escape'",
+        ],
+      ] as const) {
+        write(
+          shop,
+          "main.ts",
+          program.replace(from, () => to),
+        );
+        const said = bothStreams(await happens(events.pullRequest("synchronize")));
+        expect(said.replaceAll(/[\s│]+(pr-12\s+[\s│]*)?/g, " ")).toContain(refusal);
+      }
+      write(shop, "main.ts", program);
+      await expectAnswer("shop.example.org", { text: "first" });
     });
 
     it("destroys the preview when the pull request closes, and leaves production", async () => {

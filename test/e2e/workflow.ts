@@ -11,6 +11,7 @@ interface Workflow {
   readonly jobs: {
     readonly stack: {
       readonly if: string;
+      readonly environment: string;
       readonly env: Variables;
       readonly steps: readonly { readonly if?: string; readonly run?: string }[];
     };
@@ -55,13 +56,17 @@ export const events = {
 };
 
 /** undefined: the workflow skips its job. */
-export function runFor(event: object, secrets: Variables = {}): WorkflowRun | undefined {
+export function runFor(
+  event: object,
+  environments: Record<string, Variables> = {},
+): WorkflowRun | undefined {
   const { concurrency, env: shared, jobs } = parse(workflowText) as Workflow;
   const env: Variables = {};
-  const contexts = { inputs: {}, ...event, secrets, env };
+  const contexts = { inputs: {}, ...event, secrets: {}, env };
   const filled = (text: string): string =>
     text.replaceAll(/\$\{\{(.+?)\}\}/g, (_all, inner: string) => String(valueOf(inner, contexts)));
   if (!valueOf(jobs.stack.if, contexts)) return undefined;
+  contexts.secrets = environments[filled(jobs.stack.environment)] ?? {};
   for (const [name, text] of Object.entries({ ...shared, ...jobs.stack.env }))
     env[name] = filled(text);
   const steps = jobs.stack.steps.filter((step) => valueOf(step.if ?? "true", contexts));

@@ -120,7 +120,7 @@ function hadBy({ weight, dominantShare, consumed }: RoleView): [share: string, h
   return [`${(dominantShare * weight * 100).toFixed(1)} %`, amountsOf({ cpus, memMiB })];
 }
 
-function amountsOf(said: object): string {
+export function amountsOf(said: object): string {
   return Object.entries(said)
     .map(([kind, amount]) => `${kind}=${String(amount)}`)
     .join(",");
@@ -134,7 +134,7 @@ export function aboveZero(text: string): number {
 }
 
 /** The cluster checks the names of the resources. */
-function amounts(text: string): Amounts {
+export function amounts(text: string): Amounts {
   const pairs = text.split(",").map((part) => {
     const [kind = "", amount = ""] = part.split("=");
     const value = Number(amount);

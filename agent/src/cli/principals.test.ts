@@ -23,8 +23,8 @@ test("set makes a token, shown once, of which the cluster has the digest; token 
     /^(.*)\n\nThe token, which is shown only now:\n(.{43})\n$/s.exec(out) ?? [];
   expect(table).toBe(
     [
-      "PRINCIPAL  MAY               TOKENS  CERTIFICATES  RATE           COMMANDS IN",
-      "ann        register=eng,ads  1       0             9/s, 100 wait  debian:12",
+      "PRINCIPAL  MAY               LIMITS  TOKENS  CERTIFICATES  RATE           COMMANDS IN",
+      "ann        register=eng,ads  -       1       0             9/s, 100 wait  debian:12",
     ].join("\n"),
   );
   expect(line.fake.known).toMatchObject([{ name: "ann", tokens: [sha256(token)] }]);
@@ -36,7 +36,24 @@ test("set makes a token, shown once, of which the cluster has the digest; token 
   expect(line.fake.known[0]?.tokens).not.toContain(sha256(token));
 });
 
+test("a principal keeps its scopes, domains and quota when it gets a key", async () => {
+  const said = [
+    "--scopes=pr-*, staging",
+    "--domains=*.preview.example.org",
+    "--quota=cpus=4,memMiB=512",
+  ];
+  const { out } = await line.run("principals", "set", "ci", "--may=launch=services", ...said);
+  expect(out).toContain("pr-* staging *.preview.example.org cpus=4,memMiB=512");
+  await line.run("principals", "key", "ci");
+  expect(line.fake.known[0]?.limits).toEqual({
+    scopes: ["pr-*", "staging"],
+    domains: ["*.preview.example.org"],
+    quota: { cpus: 4, memMiB: 512 },
+  });
+});
+
 test.each([
+  [["set", "ann", "--quota", "cpus=1"], "add --scopes"],
   [["set", "ann", "--may", "fly=eng"], "must be one of read, register, launch"],
   [["set", "ann", "--certificate", "/none.pem"], "/none.pem cannot be read as a certificate"],
   [["token", "bob"], "there is no principal 'bob': create it with 'covey principals set bob'"],

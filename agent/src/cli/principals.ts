@@ -4,11 +4,12 @@ import type { Command } from "commander";
 import { InvalidArgumentError, Option } from "commander";
 import { publicHosts } from "../client/ssh/hosts";
 import { errorMessage } from "../model/error-message";
+import type { Limits } from "../model/principal";
 import type { ApiClient, CallOptions, Principal, PrincipalInput, Right } from "../contract/index";
 import { rights } from "../contract/index";
 import { encodePrincipalKey, tokenWithDigestKey } from "../contract/principal-key";
 import { reachOf } from "./connection";
-import { aboveZero } from "./frameworks";
+import { aboveZero, amounts, amountsOf } from "./frameworks";
 import { leftBy, showLeft } from "./left-by";
 import type { Question } from "./question";
 import { cell, table } from "./table";
@@ -21,6 +22,9 @@ type Rights = Readonly<Partial<Record<Right, readonly string[]>>>;
 interface Said {
   readonly may: Rights;
   readonly certificate: readonly string[];
+  readonly scopes?: string[];
+  readonly domains?: string[];
+  readonly quota?: Limits["quota"];
   readonly rate?: number;
   readonly queue: number;
   readonly commandImage?: string;
@@ -114,13 +118,25 @@ function addSet(command: Command, inquire: Inquire): void {
         .argParser(more)
         .default([], "none"),
     )
+    .option("--scopes <patterns>", "its rights apply only to these scopes, such as 'pr-*'", listed)
+    .option(
+      "--domains <patterns>",
+      "with --scopes: the domains of its services, such as '*.preview.example.org'",
+      listed,
+    )
+    .option(
+      "--quota <amounts>",
+      "with --scopes: the most that they reserve together, such as cpus=4,memMiB=8192",
+      amounts,
+    )
     .option("--rate <number>", "the most calls a second to each agent", aboveZero)
     .option("--command-image <image>", "image for commands that its frameworks launch without one")
     .option("--queue <number>", "the most calls above the rate that may wait", Number, 100);
   inquire(command, ([name = ""]) => {
-    const { may, certificate, rate, queue, commandImage } = command.opts<Said>();
+    const { may, certificate, rate, queue, commandImage, ...said } = command.opts<Said>();
     return {
       ask: async (client, call) => {
+        const limits = limitsOf(said);
         const given = certificate.map(certificateDigest);
         const known = await find(client, call, name);
         const certificates = given.length > 0 ? given : (known?.certificates ?? []);
@@ -131,6 +147,7 @@ function addSet(command: Command, inquire: Inquire): void {
           rights: may,
           tokens: token === undefined ? before : [digestOf(token)],
           certificates,
+          limits,
           ...(rate === undefined ? {} : { rate: { callsPerSecond: rate, queue } }),
           ...(commandImage === undefined ? {} : { commandImage }),
         });
@@ -139,6 +156,23 @@ function addSet(command: Command, inquire: Inquire): void {
       show: showMade,
     };
   });
+}
+
+function limitsOf({
+  scopes,
+  domains,
+  quota,
+}: Pick<Said, "scopes" | "domains" | "quota">): Limits | undefined {
+  if (scopes) return { scopes, domains: domains ?? [], quota: quota ?? {} };
+  if (domains ?? quota)
+    throw new UsageError(
+      "--domains and --quota limit a principal's scopes: add --scopes, such as --scopes 'pr-*'",
+    );
+  return undefined;
+}
+
+function listed(text: string, before: readonly string[] = []): string[] {
+  return [...before, ...text.split(",").map((one) => one.trim())];
 }
 
 async function find(
@@ -156,13 +190,22 @@ function absent(name: string): never {
 }
 
 /** The same with writable lists, as the schema's input type has them. */
-function inputOf({ rights: given, tokens, certificates, ...rest }: Principal): PrincipalInput {
+function inputOf({
+  rights: given,
+  tokens,
+  certificates,
+  limits,
+  ...rest
+}: Principal): PrincipalInput {
   const roles = Object.entries(given).map(([right, where]) => [right, [...where]]);
   return {
     ...rest,
     rights: Object.fromEntries(roles) as PrincipalInput["rights"],
     tokens: [...tokens],
     certificates: [...certificates],
+    ...(limits && {
+      limits: { ...limits, scopes: [...limits.scopes], domains: [...limits.domains] },
+    }),
   };
 }
 
@@ -191,19 +234,26 @@ function showMade({ principal, token }: Made): string {
 
 function showPrincipals(principals: readonly Principal[]): string {
   return table(
-    ["PRINCIPAL", "MAY", "TOKENS", "CERTIFICATES", "RATE", "COMMANDS IN"],
-    principals.map(({ name, rights: given, tokens, certificates, rate, commandImage = "-" }) => [
-      name,
-      cell(
-        Object.entries(given)
-          .map(([right, roles]) => `${right}=${roles.join(",")}`)
-          .join(" "),
-      ),
-      String(tokens.length),
-      String(certificates.length),
-      rate === undefined ? "-" : `${rate.callsPerSecond}/s, ${rate.queue} wait`,
-      commandImage,
-    ]),
+    ["PRINCIPAL", "MAY", "LIMITS", "TOKENS", "CERTIFICATES", "RATE", "COMMANDS IN"],
+    principals.map(
+      ({ name, rights: given, limits, tokens, certificates, rate, commandImage = "-" }) => [
+        name,
+        cell(
+          Object.entries(given)
+            .map(([right, roles]) => `${right}=${roles.join(",")}`)
+            .join(" "),
+        ),
+        cell(
+          limits
+            ? [...limits.scopes, ...limits.domains, amountsOf(limits.quota)].join(" ").trim()
+            : "",
+        ),
+        String(tokens.length),
+        String(certificates.length),
+        rate === undefined ? "-" : `${rate.callsPerSecond}/s, ${rate.queue} wait`,
+        commandImage,
+      ],
+    ),
   );
 }
 

@@ -57,6 +57,7 @@ export interface IdentityView {
   /** undefined: the cluster's own token. */
   readonly principal: string | undefined;
   readonly rights: Principal["rights"];
+  readonly limits?: Principal["limits"];
   readonly may: Readonly<Record<ConsoleAction, boolean>>;
 }
 

@@ -89,7 +89,7 @@ export interface RoleView extends RoleTerms {
 }
 
 const amount = z.number().min(0).max(1e12);
-const amountsSchema = z.strictObject({
+export const amountsSchema = z.strictObject({
   cpus: amount.optional(),
   memMiB: amount.optional(),
   diskMiB: amount.optional(),
@@ -114,6 +114,6 @@ export function toRoleTerms({ guarantee, limit, ...role }: z.output<typeof roleS
   return { ...role, guarantee: saidOf(guarantee), limit: saidOf(limit) };
 }
 
-function saidOf(amounts: z.output<typeof amountsSchema>): RoleAmounts {
+export function saidOf(amounts: z.output<typeof amountsSchema>): RoleAmounts {
   return Object.fromEntries(Object.entries(amounts).filter(([, value]) => value !== undefined));
 }

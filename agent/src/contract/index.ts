@@ -89,6 +89,8 @@ export { roleSchema, toRoleTerms } from "./frameworks";
 export { roleProblem } from "../model/sharing/role";
 export { principalSchema, toPrincipal } from "./principal";
 export type { PrincipalInput } from "./principal";
+export { type Naming, type Reference, referencesOf } from "../model/access/declared";
+export { fitsAny } from "../model/access/scopes";
 export { rights } from "../model/principal";
 export type { Principal, Right } from "../model/principal";
 export type {

@@ -22,6 +22,11 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   ...definedSince("alerts", notifyFields),
   ...definedSince("jobs", jobFields),
   ...definedSince("volumes", recordFields),
+  "principals.limits": "0.6.0",
+  "principals.rights.escape": {
+    since: "0.6.0",
+    without: "that agent lets every principal with `launch` leave its containers",
+  },
 };
 
 function definedSince(path: string, fields: Fields): Record<string, string | Dispensable> {

@@ -1,11 +1,21 @@
-import { roleProblem } from "./sharing/role";
+import { isInScopes } from "./access/scopes";
+import { type RoleAmounts, roleProblem } from "./sharing/role";
 
 /**
  * The rights of a principal in a role: see its frameworks and tasks, register a framework, launch
  * tasks, reserve resources, tear frameworks down. `operate` includes all of these and the right to
- * change the role itself.
+ * change the role itself. `escape` lets tasks leave their containers. That concerns all roles, so
+ * only `operate` in all roles includes it.
  */
-export const rights = ["read", "register", "launch", "reserve", "teardown", "operate"] as const;
+export const rights = [
+  "read",
+  "register",
+  "launch",
+  "escape",
+  "reserve",
+  "teardown",
+  "operate",
+] as const;
 export type Right = (typeof rights)[number];
 
 /** Stands for all roles and for the cluster itself. No role has this name. */
@@ -26,6 +36,8 @@ export interface Principal {
   readonly tokens: readonly string[];
   /** SHA-256 of each of its client certificates (DER), in hexadecimal. */
   readonly certificates: readonly string[];
+  /** undefined: its rights apply to all scopes. */
+  readonly limits?: Limits | undefined;
   /** undefined: no limit. */
   readonly rate?: CallRate | undefined;
   /**
@@ -37,6 +49,16 @@ export interface Principal {
   readonly sealedToken?: string | undefined;
 }
 
+/** The part of the cluster to which a principal's rights apply. */
+export interface Limits {
+  /** As `scopePattern`. */
+  readonly scopes: readonly string[];
+  /** The `domains` that its services may have, as `domainPattern`. */
+  readonly domains: readonly string[];
+  /** The most that all things in its scopes may reserve together. */
+  readonly quota: RoleAmounts;
+}
+
 /** The rate limit of one principal at one agent. Further calls wait. */
 export interface CallRate {
   readonly callsPerSecond: number;
@@ -44,10 +66,26 @@ export interface CallRate {
   readonly queue: number;
 }
 
+export function rolesWith({ rights: given }: Pick<Principal, "rights">, right: Right): string[] {
+  const operated = (given.operate ?? []).filter((one) => right !== "escape" || one === everyRole);
+  return [...new Set([...(given[right] ?? []), ...operated])];
+}
+
+/** Whether the principal has the right for at least some things of the role. */
 export function mayIn(principal: Pick<Principal, "rights">, right: Right, role: string): boolean {
-  const { rights: given } = principal;
-  const roles = [...(given[right] ?? []), ...(given.operate ?? [])];
-  return roles.some((one) => covers(one, role));
+  return rolesWith(principal, right).some((one) => covers(one, role));
+}
+
+/** @param thing as the name of `isInScopes`. undefined: the right must hold for all things of the role. */
+export function mayFor(
+  principal: Pick<Principal, "rights" | "limits">,
+  right: Right,
+  role: string,
+  thing: string | undefined,
+): boolean {
+  const { limits } = principal;
+  const isWithin = !limits || (thing !== undefined && isInScopes(limits.scopes, role, thing));
+  return isWithin && mayIn(principal, right, role);
 }
 
 function covers(given: string, role: string): boolean {

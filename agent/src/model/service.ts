@@ -1,3 +1,4 @@
+import { consentPattern } from "./access/scopes";
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, map, object, text, whole } from "./definition/field";
 import { domainsMost } from "./routes";
@@ -14,6 +15,7 @@ export const serviceLimits = {
   instances: instancesMost,
   constraints: 16,
   tags: 64,
+  sharedWith: 64,
   revisionCharacters: 256,
 } as const;
 
@@ -167,6 +169,14 @@ export const serviceFields = {
     optional: true,
     pattern: servicePattern,
     says: "The stage, app or preview that it belongs to. The command line and the console filter by it.",
+  }),
+  sharedWith: list({
+    inPlace: true,
+    optional: true,
+    since: "0.6.0",
+    of: text({ pattern: consentPattern }),
+    max: serviceLimits.sharedWith,
+    says: "The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.",
   }),
   /**
    * Part of the names of its containers. Set when the service changed without needing new

@@ -10,7 +10,9 @@ import type {
   TaskView,
   VotersView,
 } from "../contract/index";
+import type { Declared, Naming } from "../model/access/declared";
 import type { Right } from "../model/principal";
+import type { TaskSpec } from "../model/task/task";
 import type { AgentFigures, Inventory, MasterFigures } from "./control/figures";
 import type { FrameworksControl } from "./control/frameworks";
 import type {
@@ -76,6 +78,8 @@ export interface AgentControl {
   apiOf(node: string): string | undefined;
   /** The role whose share a task of this node counts for. undefined: the node has no such task. */
   roleOf(task: string): string | undefined;
+  /** undefined: the node has no such task. */
+  specOf(task: string): Pick<TaskSpec, "network" | "container"> | undefined;
   /**
    * Replaces the voters when most of them are `lost` for good. Throws ControlError `conflict` if
    * they are not, or if this agent cannot do it.
@@ -134,17 +138,51 @@ interface NodesControl {
   inventory(): Inventory;
 }
 
-/** The right that a command needs in the framework's role. */
+/** Judges what a caller sends. Its methods throw ControlError. */
+export interface Admission {
+  /** `more`: what the request names beside the stored definition. */
+  definition(declared: Declared, more?: Naming): void;
+  /** The caller chooses what runs in a container of this job. */
+  commandIn(job: string, env: Readonly<Record<string, string>>): void;
+  /** The caller's Dockerfile runs on a node's own network. */
+  buildOnNode(image: string): void;
+}
+
+/** Whether the caller has the command's right for the thing with this name. */
+type Sees = (name: string) => boolean;
+
+/**
+ * The right that a command needs in the framework's role. A principal with scopes can use only the
+ * commands that have `about` or `only`.
+ */
 export interface CommandRule<Arguments extends unknown[], Answer> {
   readonly right: Right;
   /** The role in which the right is needed. Default: the framework's. */
   readonly role?: string;
   /** Completes the refusal "may not ...". */
   doing(...given: Arguments): string;
+  /** The name of the one thing that the command reads or changes. */
+  about?(...given: Arguments): string;
+  /** The command concerns all things, and this leaves the others' out of its answer. */
+  only?(answer: Awaited<Answer>, sees: Sees): Awaited<Answer>;
+  /** Lets the admission judge the arguments. It returns other arguments if those must be judged later. */
+  admitted?(admission: Admission, ...given: Arguments): Arguments | undefined;
   /** The answer for callers without the right, instead of a refusal. */
   unseen?(): Answer;
   /** Its entry in the audit log, for which callers must await it. Absent: it changes nothing. */
   readonly done?: (...given: Arguments) => Deed;
+}
+
+/** For `about`: the command's first argument is the name. */
+export const byName = (name: string): string => name;
+
+/** For `only`: the answer tells nothing of any thing. */
+export const unfiltered = <Answer>(answer: Answer): Answer => answer;
+
+/** For `only`: the answer is a list of things. */
+export function seenBy<Item>(nameOf: (item: Item) => string) {
+  return <One extends Item>(items: Iterable<One>, sees: Sees): One[] =>
+    [...items].filter((item) => sees(nameOf(item)));
 }
 
 /** Every command needs a rule. Without one, only callers who may do everything could use it. */

@@ -1,3 +1,4 @@
+import type { Declared } from "../model/access/declared";
 import type { OfferWishes } from "../model/sharing/offer-wishes";
 import type { RunOutputQuery, Schema, NodeView, RaisedProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
@@ -132,6 +133,8 @@ export interface Framework<Commands extends object = object> {
     attributes: Readonly<Record<string, string>> | undefined,
     at: Instant,
   ): SchedulerCall[];
+  /** The definitions that users have stored. Absent: it has none with a scope. */
+  declared?(): readonly Declared[];
   /** As `OfferWishes.minimum`. */
   readonly minimum?: OfferWishes["minimum"];
   /** Absent: its tasks neither yield nor take room from those that do. */

@@ -9,6 +9,8 @@ export type { FoundLine, KeptLine, LogGap, LogPage };
 export interface LogQuestion extends LogSearchQuery {
   /** Only the tasks of these roles. Default: those of services and of jobs. */
   readonly roles?: readonly string[] | undefined;
+  /** Only the tasks in these scopes. Default: all. */
+  readonly scopes?: readonly string[] | undefined;
   /** Only this node is asked. */
   readonly node?: string | undefined;
   /** A node that takes longer counts as silent. Default: 4 s. */

@@ -86,6 +86,7 @@ export class CoveyNode {
     master: () => this.view.master(),
     apiOf: (name) => this.view.apiOf(name),
     roleOf: (task) => this.view.roleOf(task),
+    specOf: (task) => this.view.specOf(task),
     recover: (order) => this.recover(order),
     recoverConsul: () => this.options.recoverConsul(),
     leave: (options) => (this.leaving ??= this.leave(options.stopTasks)),

@@ -1,6 +1,6 @@
 import type { AgentView, MasterView, MemberView, StatusView } from "../contract/index";
 import type { Member, MemberRecord } from "../model/mesh/member";
-import { isTerminal, type TaskState } from "../model/task/task";
+import { isTerminal, type TaskSpec, type TaskState } from "../model/task/task";
 import type { AgentControl } from "../ports/control";
 import type { AgentFigures, TaskCounts } from "../ports/control/figures";
 import type { CountedContainers } from "../node/worker/counted-containers";
@@ -64,8 +64,12 @@ export class SelfView implements Omit<AgentControl, "leave" | "recover" | "recov
 
   /** Tasks of a built-in framework name no role: it is the framework's own name. */
   roleOf(task: string): string | undefined {
-    const spec = this.parts.worker.records().find((one) => one.spec.id === task)?.spec;
+    const spec = this.specOf(task);
     return spec?.role ?? spec?.framework;
+  }
+
+  specOf(task: string): TaskSpec | undefined {
+    return this.parts.worker.records().find((one) => one.spec.id === task)?.spec;
   }
 
   /** The same list until something changes. */

@@ -5,11 +5,17 @@
 import { randomBytes } from "node:crypto";
 import { createConsole } from "../../src/api/console/console";
 import { createApi, type Api } from "../../src/api/http/api";
-import { compatRoutes } from "../../src/compat/routes/compat-routes";
+import { createChronosApi } from "../../src/compat/chronos/chronos-api";
+import { createMarathonApi } from "../../src/compat/marathon/marathon-api";
+import { createOperatorApi } from "../../src/compat/mesos/operator/operator-api";
+import { createSchedulerApi } from "../../src/compat/mesos/scheduler/scheduler-api";
+import { type CompatApis, compatRoutes } from "../../src/compat/routes/compat-routes";
 import { systemClock } from "../../src/adapters/system/clock";
 import type { ConsoleFiles } from "../../src/contract/console";
 import type { MasterView } from "../../src/contract/index";
 import { builtInFrameworks } from "../../src/frameworks/built-in";
+import { jobsFramework } from "../../src/frameworks/jobs/jobs";
+import { servicesFramework } from "../../src/frameworks/services/services";
 import type { AgentControl, Control } from "../../src/ports/control";
 import type { TaskExec } from "../../src/ports/task-exec";
 import { TestAuthority } from "../fakes/certificates";
@@ -21,12 +27,18 @@ import type { ClusterWorld } from "../simulation/cluster-world";
 import { incidentScene } from "./simulated/incident-scene";
 import { simulatedPast } from "./simulated/past";
 import { pastLogs } from "./simulated/past-logs";
-import { emptyScene, largeScene } from "./simulated/plain-scenes";
+import { diskScene, emptyScene, largeScene } from "./simulated/plain-scenes";
 import { SimulatedOutput } from "./simulated/programs";
 import { masterAs, type Scene } from "./simulated/scene";
 import { shopScene } from "./simulated/shop-scene";
 
-const scenes = { empty: emptyScene, shop: shopScene, large: largeScene, incident: incidentScene };
+const scenes = {
+  empty: emptyScene,
+  disks: diskScene,
+  shop: shopScene,
+  large: largeScene,
+  incident: incidentScene,
+};
 const address = "127.0.0.1";
 /** How often simulated time catches up with the clock. */
 const stepMs = 20;
@@ -118,6 +130,20 @@ function keepPace(world: ClusterWorld, stepped: () => void): Pace {
   return { spentMs: () => spentMs, stop: () => clearInterval(timer) };
 }
 
+function compatApis(output: SimulatedOutput): CompatApis {
+  const read = () => ({ begin: 0, size: 0, data: new Uint8Array() });
+  const log = { ...silentLog, writeAll: () => undefined, read };
+  const world = { clock: systemClock, log, output };
+  return {
+    mesos: {
+      "/api/v1": () => Promise.resolve(createOperatorApi(world)),
+      "/api/v1/scheduler": () => Promise.resolve(createSchedulerApi(world)),
+    },
+    chronos: () => Promise.resolve(createChronosApi({ ...world, jobs: jobsFramework })),
+    marathon: () => Promise.resolve(createMarathonApi({ ...world, services: servicesFramework })),
+  };
+}
+
 /** The API of each node. */
 class SimulatedApis {
   readonly token = randomBytes(32).toString("hex");
@@ -132,16 +158,17 @@ class SimulatedApis {
     this.world = world;
     for (const name of world.names) {
       const disk = new MemoryDisk(systemClock);
+      const output = new SimulatedOutput(world.machine(name), programOf);
       const api = createApi({
         clock: systemClock,
         control: this.controlOf(name),
         token: this.token,
         principals: this.principals,
         frameworks: builtInFrameworks,
-        extension: compatRoutes({}),
+        extension: compatRoutes(compatApis(output)),
         tls,
         log: silentLog,
-        output: new SimulatedOutput(world.machine(name), programOf),
+        output,
         history: simulatedPast(world),
         logSearch: pastLogs(scene),
         exec: this.execOn(name),

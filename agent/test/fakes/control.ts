@@ -23,6 +23,7 @@ import type {
   RoleView,
   Supply,
 } from "../../src/contract/index";
+import type { Declarations } from "../../src/ports/control/operators";
 import type { ServicesCommands } from "../../src/frameworks/services/commands";
 import type { ServiceSpec } from "../../src/model/service";
 import {
@@ -209,6 +210,10 @@ class FakeSharing extends RecordedCalls {
     return this.known;
   }
 
+  declarations(): Declarations {
+    return { principals: this.known, nodes: 1, things: () => [], hasNetwork: () => false };
+  }
+
   async putPrincipal(principal: Principal): Promise<Principal> {
     await this.change(`principal ${principal.name}`);
     this.known = [...this.known.filter(({ name }) => name !== principal.name), principal];
@@ -322,6 +327,7 @@ export class FakeControl
 
   /** The roles of this node's tasks. */
   readonly taskRoles = new Map<string, string>();
+  readonly taskSpecs = new Map<string, ReturnType<AgentControl["specOf"]>>();
 
   /** Base URLs by node. */
   readonly apis = new Map<string, string>();
@@ -336,6 +342,10 @@ export class FakeControl
 
   roleOf(task: string): string | undefined {
     return this.taskRoles.get(task);
+  }
+
+  specOf(task: string): ReturnType<AgentControl["specOf"]> {
+    return this.taskSpecs.get(task);
   }
 
   control(): Control {

@@ -18,6 +18,7 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
     image: haproxyImage,
     instances: 1,
     everywhere: null,
+    shared_with: null,
     cpus: 0.5,
     memory_mib: 128,
     address: "node",

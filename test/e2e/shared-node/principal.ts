@@ -13,7 +13,7 @@ import { place, project, setResources } from "./node";
 const cluster = "${covey_cluster.c.access_key}";
 const depends_on = ["covey_node.n1"];
 const frameworks = {
-  spark: { name: "spark", cluster, roles: ["eng/spark"], depends_on },
+  spark: { name: "spark", cluster, roles: ["eng/spark"], may_escape: true, depends_on },
   ads: { name: "ads", cluster, roles: ["ads"], depends_on },
 };
 

@@ -1,11 +1,14 @@
 import { reservedRole } from "../../model/sharing/portion";
 import { everyRole } from "../../model/principal";
-import type { CommandedFramework, CommandRule, MasterControl } from "../../ports/control";
+import type { MasterControl } from "../../ports/control";
 import { ControlError } from "../../ports/control";
-import type { MaintenanceControl } from "../../ports/control/operators";
+import type { ListedTask } from "../../ports/control/figures";
+import type { MaintenanceControl, PrincipalsControl } from "../../ports/control/operators";
 import type { WatchControl } from "../../ports/control/watch";
 import { demandReserving, maySee, operating, type Access } from "./access";
+import { admissionOf, refuseMisleadingName } from "./admission";
 import type { KeepReport } from "./audited";
+import { guardedCommands } from "./guarded-commands";
 import { guardedSubscription } from "./guarded-subscription";
 import { recordedMaster } from "./recorded-master";
 
@@ -20,15 +23,27 @@ export function guardedMaster(
   keep?: KeepReport,
 ): MasterControl {
   const master = recordedMaster(bare, access.principal, keep);
-  if (access.whole) return master;
+  const admission = admissionOf(access, () => {
+    // A copy from the disk may lack what would refuse a principal.
+    if (!access.whole) master.principals();
+    return master.declarations();
+  });
+  const admitting: Part<"commandsOf" | keyof PrincipalsControl> = {
+    commandsOf: (framework) =>
+      guardedCommands(framework, master.commandsOf(framework), { access, admission }),
+    ...guardedPrincipals(master, access),
+  };
+  if (access.whole)
+    return new Proxy(master, {
+      get: (_master, name): unknown => Reflect.get(name in admitting ? admitting : master, name),
+    });
   return {
+    ...admitting,
     ...guardedNodes(master, access),
-    commandsOf: (framework) => guardedCommands(framework, master.commandsOf(framework), access),
     ...guardedFrameworks(master, access),
     ...guardedRoles(master, access),
     ...guardedReservations(master, access),
     ...guardedMaintenance(master, access),
-    ...guardedPrincipals(master, access),
     ...guardedWatch(master, access),
   };
 }
@@ -47,7 +62,7 @@ function guardedNodes(
   | ("placeOf" | "nodes" | "drain" | "undrain" | "transfer" | "voters" | "setVoters")
   | ("keys" | "rotateKeys" | "forget" | "tasks" | "masterFigures" | "inventory")
 > {
-  const sees = (role: string): boolean => access.may("read", role);
+  const sees = (role: string, task?: string): boolean => access.may("read", role, task);
   return {
     nodes: () => master.nodes(),
     placeOf: (task) => master.placeOf(task),
@@ -77,40 +92,20 @@ function guardedNodes(
       operator(access, `forget node '${node}'`);
       return master.forget(node);
     },
-    tasks: () => master.tasks().filter(({ role }) => sees(role)),
+    tasks: () => master.tasks().filter(({ role, id }) => sees(role, id)),
     masterFigures: () => {
       access.demand("read", everyRole, "see the figures of the whole cluster");
       return master.masterFigures();
     },
     inventory: () => {
       const all = master.inventory();
-      const frameworks = all.frameworks.filter(({ info }) => info.roles.some(sees));
-      const seen = <T extends { readonly role: string }>(list: readonly T[]): readonly T[] =>
-        list.filter(({ role }) => sees(role));
+      const frameworks = all.frameworks.filter(({ info }) => info.roles.some((role) => sees(role)));
+      const seen = <T extends ListedTask>(list: readonly T[]): readonly T[] =>
+        list.filter(({ role, spec }) => sees(role, spec.id));
       const { tasks, past, changes } = all;
       return { ...all, frameworks, tasks: seen(tasks), past: seen(past), changes: seen(changes) };
     },
   };
-}
-
-/** Offers only commands that have a rule. */
-function guardedCommands<Commands extends object>(
-  { name: own, rules }: CommandedFramework<Commands>,
-  commands: Commands,
-  access: Access,
-): Commands {
-  const guarded = Object.entries<CommandRule<unknown[], unknown>>(rules).map(([name, rule]) => [
-    name,
-    (...given: unknown[]): unknown => {
-      const { right, role = own } = rule;
-      if (rule.unseen && !access.may(right, role)) return rule.unseen();
-      access.demand(right, role, rule.doing(...given));
-      return (commands as Readonly<Record<string, (...given: unknown[]) => unknown>>)[name]?.(
-        ...given,
-      );
-    },
-  ]);
-  return Object.fromEntries(guarded) as Commands;
 }
 
 function guardedFrameworks(
@@ -248,9 +243,9 @@ function guardedMaintenance(master: MasterControl, access: Access): Part<keyof M
 function guardedWatch(master: MasterControl, access: Access): WatchControl {
   return {
     revision: () => master.revision(),
-    liveTasks: () => master.liveTasks().filter(({ role }) => maySee(access, role)),
-    endedTasks: () => master.endedTasks().filter(({ role }) => maySee(access, role)),
-    activity: () => master.activity().filter(({ role }) => maySee(access, role)),
+    liveTasks: () => master.liveTasks().filter(({ role, spec }) => maySee(access, role, spec.id)),
+    endedTasks: () => master.endedTasks().filter(({ role, spec }) => maySee(access, role, spec.id)),
+    activity: () => master.activity().filter(({ role, name }) => maySee(access, role, name)),
     audit: async (query) => {
       access.demand("read", everyRole, "read the audit log");
       return master.audit(query);
@@ -266,17 +261,22 @@ function guardedWatch(master: MasterControl, access: Access): WatchControl {
   };
 }
 
-function guardedPrincipals(
-  master: MasterControl,
-  access: Access,
-): Part<"principals" | "putPrincipal" | "deletePrincipal"> {
+function guardedPrincipals(master: MasterControl, access: Access): PrincipalsControl {
   return {
     principals: () => {
       operator(access, "see who may do what");
       return master.principals();
     },
+    declarations: () => {
+      operator(access, "see all definitions with their secrets");
+      return master.declarations();
+    },
     putPrincipal: async (principal) => {
       operator(access, "say who may do what");
+      if (principal.limits) {
+        master.principals();
+        for (const one of master.declarations().things()) refuseMisleadingName(principal, one);
+      }
       return master.putPrincipal(principal);
     },
     deletePrincipal: async (name) => {

@@ -1,4 +1,6 @@
+import { exitToNode } from "../../model/access/exits";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
+import type { TaskSpec } from "../../model/task/task";
 import { ControlError, type MasterControl } from "../../ports/control";
 import type {
   SchedulerListener,
@@ -87,9 +89,15 @@ function demandOperations(access: Access, roles: readonly string[], call: Schedu
   for (const operation of call.operations)
     if (operation.kind === "reserved") demandReserving(access, operation.change);
     else
-      for (const { role } of operation.tasks)
-        for (const one of role === undefined ? roles : [role])
-          access.demand("launch", one, `launch tasks in role '${one}'`);
+      for (const task of operation.tasks)
+        for (const role of task.role === undefined ? roles : [task.role])
+          demandLaunch(access, role, task);
+}
+
+function demandLaunch(access: Access, role: string, task: TaskSpec): void {
+  access.demand("launch", role, `launch tasks in role '${role}'`);
+  const exit = exitToNode(task);
+  if (exit !== undefined) access.demand("escape", role, `launch task '${task.id}' with ${exit}`);
 }
 
 /** Ends the stream of a principal that has lost its right, at the next event. */

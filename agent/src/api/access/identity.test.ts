@@ -40,7 +40,10 @@ test.each<Principal["rights"]>([
         });
         const framework = builtInFrameworks.find((one) => one.name === role)!;
         const commands = guardedMaster(master, access).commandsOf(framework);
-        return Reflect.apply(Reflect.get(commands, name) as () => unknown, commands, ["web", {}]);
+        return Reflect.apply(Reflect.get(commands, name) as () => unknown, commands, [
+          "web",
+          { args: [], env: {} },
+        ]);
       });
   allowed["drain"] = await reaches(async (reached) => {
     await guardedMaster(new FakeControl(), access).drain("n1", 0);

@@ -11,7 +11,7 @@ export function identityOf(
     const framework = frameworks.find(({ name }) => name === role);
     return names.map((name) => {
       const rule = framework && ruleOf(framework, name);
-      return [name, rule !== undefined && access.may(rule.right, role)] as const;
+      return [name, rule !== undefined && access.maySome(rule.right, role)] as const;
     });
   });
   const may = {
@@ -21,6 +21,7 @@ export function identityOf(
   return {
     principal: access.principal,
     rights: access.rights,
+    limits: access.limits,
     may: may as Record<ConsoleAction, boolean>,
   };
 }

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { inPieces } from "../../model/json-pieces";
 import { every, type Clock, type Timer } from "../../ports/clock";
+import { markOfRights } from "../access/access";
 import type { ConsoleWorld } from "../http/console-routes";
 import { refuse } from "../http/problems";
 import { controllerWithin, whenAborted } from "./signals";
@@ -139,7 +140,7 @@ export class EventStream<Events> {
   }
 
   private presentRights(): string {
-    return JSON.stringify(this.world.guard.accessOf(this.request).rights);
+    return markOfRights(this.world.guard.accessOf(this.request));
   }
 
   private beat(): void {

@@ -4,6 +4,7 @@ import { usageSchema } from "../../contract/requests";
 import { api } from "../../contract/routes";
 import { servicesRole } from "../../model/sharing/role";
 import type { History } from "../../ports/history";
+import { maySee } from "../access/access";
 import { parseName, parseQuery } from "./input";
 import type { TaskWorld } from "./send-output";
 import type { TaskRoute } from "./task-routes";
@@ -23,9 +24,15 @@ export const historyRoutes: readonly TaskRoute[] = [
   },
   {
     ...api.requests,
-    answer: ({ guard, history }: TaskWorld, request: FastifyRequest): Promise<unknown> => {
-      guard.accessOf(request.raw).demand("read", servicesRole, "see the requests of services");
-      return history.requests();
+    answer: async ({ guard, history }: TaskWorld, request: FastifyRequest): Promise<unknown> => {
+      const access = guard.accessOf(request.raw);
+      if (!access.maySome("read", servicesRole))
+        access.demand("read", servicesRole, "see the requests of services");
+      const { services, silent } = await history.requests();
+      return {
+        services: services.filter((one) => maySee(access, servicesRole, one.service)),
+        silent,
+      };
     },
   },
   {
@@ -40,7 +47,7 @@ export const historyRoutes: readonly TaskRoute[] = [
 
 function readableService({ guard }: TaskWorld, request: FastifyRequest): string {
   const name = parseName(request);
-  guard.accessOf(request.raw).demand("read", servicesRole, `look into service '${name}'`);
+  guard.accessOf(request.raw).demand("read", servicesRole, `look into service '${name}'`, name);
   return name;
 }
 

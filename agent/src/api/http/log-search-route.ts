@@ -12,9 +12,10 @@ export const logSearchRoute: TaskRoute = {
   answer: ({ guard, logSearch }, request) => {
     const query = parseQuery(logSearchSchema, request);
     const access = guard.accessOf(request.raw);
-    const roles = [servicesRole, jobsRole].filter((role) => access.may("read", role));
+    const roles = [servicesRole, jobsRole].filter((role) => access.maySome("read", role));
     if (roles.length === 0) access.demand("read", servicesRole, "search logs");
-    return logSearch.page({ ...query, ignoreCase: query.ignoreCase === "true", roles });
+    const [ignoreCase, scopes] = [query.ignoreCase === "true", access.limits?.scopes];
+    return logSearch.page({ ...query, ignoreCase, roles, scopes });
   },
 };
 

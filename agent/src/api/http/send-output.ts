@@ -69,7 +69,7 @@ export async function sendOutput(
     }
   }
   const access = world.guard.accessOf(exchange.request.raw);
-  access.demand("read", jobsRole, `look into task '${id}'`);
+  access.demand("read", jobsRole, `look into task '${id}'`, id);
   if (await stream(world, exchange, () => world.archive.read(id, outputQuery(query))))
     return exchange.reply;
   throw refuse(404, "not-found", `the copy of the output of task '${clip(id)}' has been removed`);
@@ -122,7 +122,7 @@ export async function keptLines(
     : copy && [copy];
   if (!lines) throw refusal;
   const role = copy || instanceNameOf(id) ? servicesRole : jobsRole;
-  guard.accessOf(request.raw).demand("read", role, `look into task '${id}'`);
+  guard.accessOf(request.raw).demand("read", role, `look into task '${id}'`, id);
   return lines;
 }
 
@@ -173,7 +173,7 @@ export async function mayBeRead(
   if (access.whole) return true;
   // Only its container still knows the role of an ended task.
   const role = control().agent.roleOf(id) ?? (await asked(() => output.roleOf(id)));
-  if (role !== undefined) access.demand("read", role, `look into task '${id}'`);
+  if (role !== undefined) access.demand("read", role, `look into task '${id}'`, id);
   return role !== undefined;
 }
 

@@ -71,7 +71,7 @@ export function mayAsk(
   const role = agent.roleOf(id);
   const { node } = agent.status();
   if (role === undefined && at !== node && master?.placeOf(id) !== node) return false;
-  access.demand(right, role ?? everyRole, `${what} task '${id}'`);
+  access.demand(right, role ?? everyRole, `${what} task '${id}'`, id);
   return true;
 }
 

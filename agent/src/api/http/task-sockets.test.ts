@@ -49,6 +49,16 @@ async function refusal(asked: Promise<unknown>): Promise<ApiError["problem"]> {
 }
 
 describe("a command in a task", () => {
+  it("needs the right to escape if the container has a part of its node", async () => {
+    agents.at("n2").control.taskSpecs.set("web.1", { network: "host" });
+    const as = (rights: object) => {
+      agents.principals.take([samplePrincipal("ann", { launch: ["services"], ...rights })]);
+      return exec("n1", cat, { token: "token-of-ann" });
+    };
+    expect((await refusal(as({}))).detail).toMatch(/network "host": it needs the right 'escape'/);
+    await expect(as({ escape: ["services"] })).resolves.toBeDefined();
+  });
+
   it.each(["n1", "n2", "n3"] as const)(
     "is run from any agent, here %s: input goes to it, output and exit code come back",
     async (name) => {

@@ -4,6 +4,7 @@ import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
 import { execRight } from "../../contract/console";
 import { execMessageBytesMax } from "../../contract/index";
+import { exitToNode } from "../../model/access/exits";
 import { jobLimits, jobsRole } from "../../model/job";
 import { everyRole } from "../../model/principal";
 import { servicesRole } from "../../model/sharing/role";
@@ -117,7 +118,7 @@ export class TaskSockets {
 
   async #instanceOf(service: string, access: Access): Promise<Wanted> {
     const { forwarding, control } = this.world;
-    access.demand(execRight, servicesRole, `${kinds.forward.what} service '${service}'`);
+    access.demand(execRight, servicesRole, `${kinds.forward.what} service '${service}'`, service);
     const healthy = await forwarding.healthy(service);
     const { task, node } = chooseInstance(service, healthy, control().agent);
     return { kind: "forward", id: taskId(task), at: node };
@@ -141,11 +142,26 @@ export class TaskSockets {
     const { control, exec, oneOffs } = this.world;
     const { what } = kinds[kind];
     const may = (): boolean => mayAsk(control(), access, { id, at, right: execRight, what });
-    if (kind === "exec") return may() && asked(() => exec.has(id));
+    if (kind === "exec") return may() && this.#mayEnter(id, access) && asked(() => exec.has(id));
     if (kind === "forward") return may() && this.#forwards.has(id);
     // A client may come before the launch, when this agent does not know the task's role yet.
-    access.demand(execRight, jobsRole, `${what} task '${id}'`);
-    return oneOffs.awaited(id) !== undefined && may();
+    access.demand(execRight, jobsRole, `${what} task '${id}'`, id);
+    return oneOffs.awaited(id) !== undefined && may() && this.#mayEnter(id, access);
+  }
+
+  /** A command gets all that its container has of the node. Throws ControlError `forbidden`. */
+  #mayEnter(id: string, access: Access): true {
+    const { agent } = this.world.control();
+    const spec = agent.specOf(id);
+    const exit = spec && exitToNode(spec);
+    if (exit !== undefined)
+      access.demand(
+        "escape",
+        agent.roleOf(id) ?? everyRole,
+        `run a command in task '${id}' with ${exit}`,
+        id,
+      );
+    return true;
   }
 
   #runCommand(client: WebSocket, { id, role, by, from }: Caller, kind: "exec" | "attach"): void {

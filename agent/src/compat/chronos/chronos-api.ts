@@ -39,7 +39,7 @@ interface Asked {
 type Answer = (asked: Asked, name: string) => unknown;
 
 /** By method and path; `*` is a part of the path, which the answer gets. */
-const routes: Readonly<Record<string, Answer>> = {
+export const routes: Readonly<Record<string, Answer>> = {
   "GET jobs": async (asked) => shown(asked, await asked.jobs.listJobs()),
   "GET jobs/search": search,
   "GET jobs/summary": async ({ jobs, options }) =>

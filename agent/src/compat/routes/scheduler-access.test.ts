@@ -10,7 +10,7 @@ beforeAll(async () => {
 afterAll(() => bench.close());
 beforeEach(() =>
   bench.principals.take([
-    samplePrincipal("ann", { register: ["eng"], launch: ["eng"] }),
+    samplePrincipal("ann", { register: ["eng"], launch: ["eng"], escape: ["eng"] }),
     samplePrincipal("bob", { register: ["eng"] }),
   ]),
 );
@@ -70,7 +70,13 @@ describe("a principal's scheduler", () => {
       status: 403,
       text: expect.stringMatching(/^principal 'bob' may not launch tasks in role 'eng/) as string,
     });
-    bench.principals.take([samplePrincipal("bob", { register: ["eng"], launch: ["eng"] })]);
+    // Mesos puts a task on the node's network unless it asks for another.
+    bench.principals.take([samplePrincipal("bob", { operate: ["eng"] })]);
+    expect(await launch(client, "out")).toMatchObject({
+      status: 403,
+      text: expect.stringMatching(/with network "host": it needs the right 'escape'/) as string,
+    });
+    bench.principals.take([samplePrincipal("bob", { operate: ["eng"], escape: ["eng"] })]);
     expect(await launch(client, "yes")).toMatchObject({ status: 202 });
     client.close();
   });

@@ -126,7 +126,7 @@ function askedAgent({ agent }: Control, access: Access, keep: KeepReport): Asked
     audited: (deed, action) => audited({ keep, doer: doerOf(access.principal) }, deed, action),
     demandOperator: (what) => access.demand("operate", everyRole, what),
     demandTask: (id) =>
-      access.demand("read", agent.roleOf(id) ?? everyRole, `look into task '${id}'`),
+      access.demand("read", agent.roleOf(id) ?? everyRole, `look into task '${id}'`, id),
   };
 }
 

@@ -15,7 +15,7 @@ import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
 import { workloadOf } from "../../model/task/task-labels";
 import { withinMs } from "../../ports/clock";
-import { ControlError } from "../../ports/control";
+import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { Claims } from "./claims";
 import { holdersOf, routesOf } from "./tables";
@@ -39,8 +39,19 @@ export const domainsFramework: BuiltInFramework<DomainsCommands> = {
   rules: {
     routes: { right: "operate", role: everyRole, doing: () => "read the keys of domains" },
     balancers: { right: "read", role: "services", doing: () => "see load balancers" },
-    domains: { right: "read", role: "services", doing: () => "see domains" },
-    problems: { right: "read", role: "services", doing: () => "see domains", unseen: () => [] },
+    domains: {
+      right: "read",
+      only: seenBy(({ service }: DomainView) => service),
+      role: "services",
+      doing: () => "see domains",
+    },
+    problems: {
+      right: "read",
+      only: seenBy(({ name }: RaisedProblem) => name),
+      role: "services",
+      doing: () => "see domains",
+      unseen: () => [],
+    },
   },
   routes: [serve(api.domains, (commands) => commands.domains())],
   problems: (commands) => commands.problems(),

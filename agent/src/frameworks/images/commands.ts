@@ -13,7 +13,7 @@ import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { LayerPiece, LayerUpload } from "../../model/image/blob";
 import { digestPattern } from "../../model/image/reference";
-import { ControlError } from "../../ports/control";
+import { byName, ControlError, seenBy, unfiltered } from "../../ports/control";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 
 /** The commands for users. Each throws ControlError. */
@@ -42,22 +42,32 @@ function deployed(name: string): {
   return { kind: "image", name, text: `deployed image '${name}'`, hasChanged };
 }
 
+const named = seenBy(({ name }: { readonly name: string }) => name);
+
 export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
-  images: { right: "read", doing: () => "see images" },
-  image: { right: "read", doing: (name) => `see image '${name}'` },
+  images: { right: "read", only: named, doing: () => "see images" },
+  image: { right: "read", about: byName, doing: (name) => `see image '${name}'` },
   putImage: {
     right: "launch",
+    about: ({ name }) => name,
     doing: ({ name }) => `store image '${name}'`,
     done: ({ name }) => deployed(name),
   },
-  buildImage: { right: "launch", doing: (name) => `build image '${name}'`, done: deployed },
-  putPiece: { right: "launch", doing: () => "upload layers of images" },
+  buildImage: {
+    right: "launch",
+    about: byName,
+    admitted: (admission, name) => void admission.buildOnNode(name),
+    doing: (name) => `build image '${name}'`,
+    done: deployed,
+  },
+  putPiece: { right: "launch", only: unfiltered, doing: () => "upload layers of images" },
   deleteImage: {
     right: "launch",
+    about: byName,
     doing: (name) => `remove image '${name}'`,
     done: (name) => ({ kind: "image", name, text: `removed image '${name}'` }),
   },
-  imageProblems: { right: "read", doing: () => "see images", unseen: () => [] },
+  imageProblems: { right: "read", only: named, doing: () => "see images", unseen: () => [] },
 };
 
 export const routes: readonly FrameworkRoute<ImagesCommands>[] = [

@@ -16,6 +16,8 @@ import {
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { JobSpec } from "../../model/job";
+import { runVariables } from "../../model/volume/run-variables";
+import { byName, seenBy } from "../../ports/control";
 import { type Deed, programOf } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import type { OwnRunRequest } from "../kit/job-owner";
@@ -59,37 +61,60 @@ function deed(done: string, name: string): Deed {
 
 const changing = (doing: string, done: string) => ({
   right: "launch" as const,
+  about: byName,
   doing: (job: string) => `${doing} job '${job}'`,
   done: (job: string) => deed(done, job),
 });
 
+/** These only choose among the things that the scripts of backups do. */
+const ofBackups = new Set<string>(Object.values(runVariables));
+
+const views = seenBy(({ spec }: JobTrouble) => spec.name);
+
 export const rules: BuiltInFramework<JobsCommands>["rules"] = {
-  jobs: { right: "read", doing: () => "see jobs", unseen: () => [] },
-  listJobs: { right: "read", doing: () => "see jobs", unseen: () => Promise.resolve([]) },
-  troubles: { right: "read", doing: () => "see jobs", unseen: () => [] },
-  job: { right: "read", doing: (name) => `see job '${name}'` },
+  jobs: { right: "read", only: views, doing: () => "see jobs", unseen: () => [] },
+  listJobs: {
+    right: "read",
+    only: views,
+    doing: () => "see jobs",
+    unseen: () => Promise.resolve([]),
+  },
+  troubles: { right: "read", only: views, doing: () => "see jobs", unseen: () => [] },
+  job: { right: "read", about: byName, doing: (name) => `see job '${name}'` },
   putJob: {
     right: "launch",
+    about: ({ name }) => name,
+    admitted: (admission, spec) => void admission.definition({ kind: "job", spec }),
     doing: ({ name }) => `change job '${name}'`,
     done: ({ name }) => deed("deployed", name),
   },
   deleteJob: changing("delete", "removed"),
-  runs: { right: "read", doing: (job) => `see the runs of job '${job}'` },
-  run: { right: "read", doing: (job) => `see the runs of job '${job}'` },
-  startRun: changing("run", "started"),
+  runs: { right: "read", about: byName, doing: (job) => `see the runs of job '${job}'` },
+  run: { right: "read", about: byName, doing: (job) => `see the runs of job '${job}'` },
+  startRun: {
+    ...changing("run", "started"),
+    admitted: (admission, job, { args, env }) => {
+      const isAsDeclared =
+        args.length === 0 && Object.keys(env).every((name) => ofBackups.has(name));
+      if (!isAsDeclared) admission.commandIn(job, env);
+      return undefined;
+    },
+  },
   stopRun: changing("stop", "stopped a run of"),
   retryRun: changing("run", "retried a run of"),
   startOneOff: {
     right: "launch",
+    admitted: (admission, job, { env }) => void admission.commandIn(job, env),
+    about: byName,
     doing: (job) => `run a command of job '${job}'`,
     done: (job, { command }) => ({ ...deed("started a one-off of", job), ...programOf(command) }),
   },
-  oneOff: { right: "launch", doing: (job) => `run a command of job '${job}'` },
+  oneOff: { right: "launch", about: byName, doing: (job) => `run a command of job '${job}'` },
   pauseJob: changing("pause", "paused"),
   resumeJob: changing("resume", "resumed"),
   backfill: changing("run", "backfilled"),
-  whyJob: { right: "read", doing: (name) => `see job '${name}'` },
-  figures: { right: "read", doing: () => "see jobs" },
+  whyJob: { right: "read", about: byName, doing: (name) => `see job '${name}'` },
+  figures: { right: "read", only: seenBy(({ name }: JobFigures) => name), doing: () => "see jobs" },
 };
 
 const run = (request: FrameworkRequest): [string, string] => [request.name(), request.part("run")];

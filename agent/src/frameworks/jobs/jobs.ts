@@ -1,3 +1,4 @@
+import type { Declared } from "../../model/access/declared";
 import type { PoolMember } from "../../model/sharing/room-want";
 import { inTurn } from "../kit/in-turn";
 import { instantOf } from "../kit/instant";
@@ -184,6 +185,11 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   /** With the earlier definitions that open runs still use. */
   definitions(): JobSpec[] {
     return [...this.stored.in(this.host.desired()).items.values(), ...this.scheduler.pinned()];
+  }
+
+  declared(): Declared[] {
+    const stored = this.stored.in(this.host.desired()).items.values();
+    return Array.from(stored, (spec) => ({ kind: "job", spec }));
   }
 
   imagesInUse(): ImageUse[] {

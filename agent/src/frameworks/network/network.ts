@@ -14,7 +14,7 @@ import { holdsPort } from "../../model/sharing/resources";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { workloadOf } from "../../model/task/task-labels";
 import { isIsolated } from "../../model/task/task-network";
-import { ControlError } from "../../ports/control";
+import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
 import { differingNodeProblems } from "./differing-nodes";
@@ -38,6 +38,7 @@ export const networkFramework: BuiltInFramework<NetworkCommands> = {
     view: { right: "read", role: everyRole, doing: () => "see the cluster network" },
     problems: {
       right: "read",
+      only: seenBy(({ name }: RaisedProblem) => name),
       role: "services",
       doing: () => "see missing links",
       unseen: () => [],

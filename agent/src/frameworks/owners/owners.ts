@@ -43,16 +43,25 @@ const commandFor: Readonly<Record<OwnedKind, Exclude<keyof OwnersCommands, "owne
 };
 
 const nameMax = 255;
+const about = (_kind: string, name: string): string => name;
 const doing = (kind: string, name: string): string => `set the owner of ${kind} '${name}'`;
 
 export const ownersFramework: BuiltInFramework<OwnersCommands> = {
   name: "owners",
   rules: {
-    owners: { right: "read", role: "services", doing: () => "see which stack owns what" },
-    setServiceOwner: { right: "launch", role: "services", doing },
-    setJobOwner: { right: "launch", role: "jobs", doing },
-    setVolumeOwner: { right: "launch", role: "volumes", doing },
-    setImageOwner: { right: "launch", role: "images", doing },
+    owners: {
+      right: "read",
+      only: (all, sees) =>
+        Object.fromEntries(
+          Object.entries(all).filter(([key]) => sees(key.slice(key.indexOf("/") + 1))),
+        ),
+      role: "services",
+      doing: () => "see which stack owns what",
+    },
+    setServiceOwner: { right: "launch", about, role: "services", doing },
+    setJobOwner: { right: "launch", about, role: "jobs", doing },
+    setVolumeOwner: { right: "launch", about, role: "volumes", doing },
+    setImageOwner: { right: "launch", about, role: "images", doing },
     setSettingOwner: { right: "operate", role: everyRole, doing },
   },
   routes: [

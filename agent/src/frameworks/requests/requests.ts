@@ -6,6 +6,7 @@ import { addedLists, type ErrorAlert, errorAlertOf, recent } from "../../model/r
 import { servicesRole } from "../../model/sharing/role";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { withinMs } from "../../ports/clock";
+import { seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { AskRecentCounts, RecentCounts } from "../../ports/history";
 import { tolerate } from "../kit/unexpected";
@@ -21,6 +22,7 @@ export const requestsFramework: BuiltInFramework<RequestsCommands> = {
   rules: {
     problems: {
       right: "read",
+      only: seenBy(({ name }: RaisedProblem) => name),
       role: servicesRole,
       doing: () => "see failed requests",
       unseen: () => [],

@@ -11,6 +11,7 @@ import {
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { ServiceSpec } from "../../model/service";
+import { byName, seenBy, unfiltered } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import type { Rollout } from "./views/rollout";
@@ -70,72 +71,104 @@ function deed(done: string, name: string): Deed {
   return { kind: "service", name, text: `${done} service '${name}'` };
 }
 
+const views = seenBy(({ spec }: ServiceView) => spec.name);
+
 export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
-  services: { right: "read", doing: () => "see services", unseen: () => [] },
-  service: { right: "read", doing: (name) => `see service '${name}'` },
-  scaledServices: { right: "read", doing: () => "see services", unseen: () => [] },
+  services: { right: "read", only: views, doing: () => "see services", unseen: () => [] },
+  service: { right: "read", about: byName, doing: (name) => `see service '${name}'` },
+  scaledServices: { right: "read", only: views, doing: () => "see services", unseen: () => [] },
   putService: {
     right: "launch",
+    about: ({ name }) => name,
+    admitted: (admission, spec) => void admission.definition({ kind: "service", spec }),
     doing: ({ name }) => `run service '${name}'`,
     done: ({ name }) => deed("deployed", name),
   },
-  prepareChange: { right: "launch", doing: () => "change services" },
-  allServices: { right: "read", doing: () => "see services" },
+  prepareChange: { right: "launch", only: unfiltered, doing: () => "change services" },
+  allServices: { right: "read", only: views, doing: () => "see services" },
   editService: {
     right: "launch",
+    admitted: (admission, name, change, by) => [
+      name,
+      (stored) => {
+        const spec = change(stored);
+        admission.definition({ kind: "service", spec });
+        return spec;
+      },
+      by,
+    ],
+    about: byName,
     doing: (name) => `change service '${name}'`,
     done: (name) => deed("changed", name),
   },
-  earlierDefinitions: { right: "read", doing: (name) => `see service '${name}'` },
+  earlierDefinitions: { right: "read", about: byName, doing: (name) => `see service '${name}'` },
   restartService: {
     right: "launch",
+    about: byName,
     doing: (name) => `restart service '${name}'`,
     done: (name) => deed("restarted", name),
   },
   killInstance: {
     right: "launch",
+    about: byName,
     doing: (name) => `kill an instance of service '${name}'`,
     done: (name) => ({ ...deed("killed an instance of", name), isUrgent: true }),
   },
   promoteService: {
     right: "launch",
+    about: byName,
     doing: (name) => `promote service '${name}'`,
     done: (name) => deed("promoted the canary of", name),
   },
   rollbackService: {
     right: "launch",
+    about: byName,
     doing: (name) => `roll back service '${name}'`,
     done: (name) => deed("rolled back", name),
   },
   renewCertificate: {
     right: "launch",
+    about: byName,
     doing: (name) => `renew the certificate of service '${name}'`,
     done: (name) => deed("asked for a new certificate of", name),
   },
-  serviceHistory: { right: "read", doing: (name) => `see service '${name}'` },
+  serviceHistory: { right: "read", about: byName, doing: (name) => `see service '${name}'` },
   deleteService: {
     right: "launch",
+    about: byName,
     doing: (name) => `end service '${name}'`,
     done: (name) => deed("removed", name),
   },
   retireService: {
     right: "launch",
+    about: byName,
     doing: (name) => `end service '${name}'`,
     done: (name) => deed("removed", name),
   },
-  why: { right: "read", doing: (name) => `see service '${name}'` },
-  rollouts: { right: "read", doing: () => "see services", unseen: () => [] },
+  why: { right: "read", about: byName, doing: (name) => `see service '${name}'` },
+  rollouts: {
+    right: "read",
+    only: seenBy(({ name }: Rollout) => name),
+    doing: () => "see services",
+    unseen: () => [],
+  },
   abandonRollout: {
     right: "launch",
+    about: byName,
     doing: (name) => `cancel the deployment of service '${name}'`,
     done: (name) => deed("cancelled the deployment of", name),
   },
   resetDelay: {
     right: "launch",
+    about: byName,
     doing: (name) => `reset the launch delay of service '${name}'`,
     done: (name) => ({ ...deed("reset the launch delay of", name), isUrgent: true }),
   },
-  dryRun: { right: "read", doing: ({ name }) => `ask where service '${name}' would go` },
+  dryRun: {
+    right: "read",
+    about: ({ name }) => name,
+    doing: ({ name }) => `ask where service '${name}' would go`,
+  },
 };
 
 export const routes: readonly FrameworkRoute<ServicesCommands>[] = [

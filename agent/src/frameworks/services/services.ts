@@ -8,6 +8,7 @@ import type {
   ServiceView,
   WhyView,
 } from "../../contract/index";
+import type { Declared } from "../../model/access/declared";
 import type { DesiredState } from "../../model/desired-state";
 import { errorMessage } from "../../model/error-message";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
@@ -341,6 +342,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   wanted(state: DesiredState): readonly ServiceSpec[] {
     return Object.values(wantedServices(state).specs);
+  }
+
+  declared(): Declared[] {
+    return Object.values(this.host.desired().services).map((spec) => ({ kind: "service", spec }));
   }
 
   imagesInUse(): ImageUse[] {

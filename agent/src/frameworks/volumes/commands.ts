@@ -12,6 +12,7 @@ import type { JobSpec } from "../../model/job";
 import { everyRole } from "../../model/principal";
 import { type ImportPiece, type NodeSource, sourceText } from "../../model/volume/import";
 import { volumeFields, type VolumeSpec } from "../../model/volume/volume";
+import { byName, seenBy } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import { backupJobs } from "./backup-jobs";
@@ -50,25 +51,36 @@ const actionsDone: Readonly<Record<VolumeAction["action"], string>> = {
 };
 
 export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
-  volumes: { right: "read", doing: () => "see volumes", unseen: () => [] },
-  volume: { right: "read", doing: (name) => `see volume '${name}'` },
+  volumes: {
+    right: "read",
+    only: seenBy(({ spec }: VolumeView) => spec.name),
+    doing: () => "see volumes",
+    unseen: () => [],
+  },
+  volume: { right: "read", about: byName, doing: (name) => `see volume '${name}'` },
   putVolume: {
     right: "launch",
+    about: ({ name }) => name,
+    admitted: (admission, spec, _jobs, filling) =>
+      void admission.definition({ kind: "volume", spec }, { filling }),
     doing: ({ name }) => `change volume '${name}'`,
     done: ({ name }) => deed("declared", name),
   },
   deleteVolume: {
     right: "launch",
+    about: byName,
     doing: (name) => `remove volume '${name}'`,
     done: (name) => deed("removed", name),
   },
   actOnVolume: {
     right: "launch",
+    about: byName,
     doing: (name) => `change volume '${name}'`,
     done: (name, { action }) => deed(actionsDone[action], name),
   },
   beginImport: {
     right: "launch",
+    about: byName,
     doing: (name) => `change volume '${name}'`,
     done: (name) => deed("began an import into", name),
   },
@@ -79,9 +91,10 @@ export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
     doing: () => "read the files of a node",
     done: (name, source) => deed(`began an import of ${sourceText(source)} into`, name),
   },
-  continueImport: { right: "launch", doing: (name) => `change volume '${name}'` },
+  continueImport: { right: "launch", about: byName, doing: (name) => `change volume '${name}'` },
   cancelImport: {
     right: "launch",
+    about: byName,
     doing: (name) => `change volume '${name}'`,
     done: (name) => deed("cancelled an import into", name),
   },

@@ -1,4 +1,5 @@
 import type { VolumeView } from "../../contract/index";
+import type { Declared } from "../../model/access/declared";
 import type { DesiredState } from "../../model/desired-state";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
@@ -132,6 +133,10 @@ export class VolumesFramework implements Framework<VolumesCommands> {
         { kind: "decline", offerIds: event.offers.map(({ id }) => id), refuseMs: 0 },
       ];
     return event.kind === "subscribed" ? [{ kind: "suppress" }] : [];
+  }
+
+  declared(): Declared[] {
+    return Array.from(this.registry.volumes.values(), (spec) => ({ kind: "volume", spec }));
   }
 
   imagesInUse(): ImageUse[] {

@@ -1,6 +1,6 @@
 import type { Principal } from "../../model/principal";
 import { ControlError } from "../../ports/control";
-import type { PrincipalsControl } from "../../ports/control/operators";
+import type { Declarations, PrincipalsControl } from "../../ports/control/operators";
 import type { Term } from "../term/term";
 
 /** Each principal takes memory in every agent and a key in the store. */
@@ -18,6 +18,7 @@ export function principalsControl(term: () => Term): PrincipalsControl {
       if (reason) throw reason;
       return Object.values(writer.desired.principals ?? {});
     },
+    declarations: () => declarationsOf(term()),
     putPrincipal: async (principal) => {
       const { writer } = term();
       await writer.settled();
@@ -35,6 +36,18 @@ export function principalsControl(term: () => Term): PrincipalsControl {
           `there is no principal '${name}'; the principals are: ${known.join(", ") || "none"}`,
         );
       await writer.commit([{ kind: "delete-principal", name }]);
+    },
+  };
+}
+
+function declarationsOf({ writer: { desired }, frameworks, kernel }: Term): Declarations {
+  return {
+    principals: Object.values(desired.principals ?? {}),
+    nodes: Object.keys(desired.nodes).length,
+    things: () => [...frameworks.values()].flatMap((one) => one.declared?.() ?? []),
+    hasNetwork: () => {
+      const known = [...kernel.nodes().values()].flatMap(({ info }) => info ?? []);
+      return known.length === 0 || known.some(({ isolation }) => isolation !== undefined);
     },
   };
 }

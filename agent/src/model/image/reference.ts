@@ -28,6 +28,11 @@ export function ownImage(reference: string): OwnImage | undefined {
   return isWhole ? { name, digest } : undefined;
 }
 
+/** The name in a reference, or in its `localName`. undefined: the image comes from a registry. */
+export function ownImageName(image: string): string | undefined {
+  return image.startsWith(prefix) ? image.slice(prefix.length).split(/[@:]/)[0] : undefined;
+}
+
 /** The image's name in a node's Docker. Docker gives a name with a digest only to what it has pulled by it. */
 export function localName(image: string): string {
   return ownImage(image) ? image.replace("@sha256", "") : image;

@@ -1,4 +1,4 @@
-import type { CallRate, Principal, Right } from "../principal";
+import type { CallRate, Limits, Principal, Right } from "../principal";
 import { rights } from "../principal";
 import { lenient, list, number, record, sameName, wholeNumber, word } from "./fields";
 
@@ -17,6 +17,7 @@ export function decodePrincipal(name: string, value: unknown): Principal {
     ),
     tokens: list(principal, "tokens").map(word),
     certificates: list(principal, "certificates").map(word),
+    ...(principal["limits"] === undefined ? {} : { limits: decodeLimits(principal["limits"]) }),
     ...(principal["rate"] === undefined ? {} : { rate: decodeRate(principal["rate"]) }),
     ...(principal["commandImage"] === undefined
       ? {}
@@ -40,11 +41,23 @@ export function unreadablePrincipal(name: string, value: unknown): Principal {
     rights: Object.fromEntries(known.map((right) => [right, words(given[right])])),
     tokens: words(principal["tokens"]),
     certificates: words(principal["certificates"]),
+    // A new token stores the principal again, which must not free it of its limits.
+    ...(principal["limits"] !== undefined && { limits: { scopes: [], domains: [], quota: {} } }),
   };
 }
 
 function words(value: unknown): string[] {
   return Array.isArray(value) ? value.filter((one) => typeof one === "string") : [];
+}
+
+function decodeLimits(value: unknown): Limits {
+  const limits = record(value, "limits");
+  const quota = record(limits["quota"], "quota");
+  return {
+    scopes: list(limits, "scopes").map(word),
+    domains: list(limits, "domains").map(word),
+    quota: Object.fromEntries(Object.keys(quota).map((kind) => [kind, number(quota, kind)])),
+  };
 }
 
 function decodeRate(value: unknown): CallRate {

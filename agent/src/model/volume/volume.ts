@@ -167,6 +167,7 @@ export const volumeFields = {
     says: "Services and jobs mount it by this name.",
   }),
   scope: serviceFields.scope,
+  sharedWith: serviceFields.sharedWith,
   sizeMiB: whole({
     attribute: "size_mib",
     min: 16,

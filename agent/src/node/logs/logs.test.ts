@@ -195,6 +195,8 @@ describe("searching", () => {
   it.each([
     [{ names: "web" }, [web]],
     [{ names: "pr-*,web", except: `pr-1-db,${web}` }, ["pr-web.v1.a"]],
+    [{ scopes: ["pr-*"] }, ["pr-1-db.v1.a"]],
+    [{ scopes: ["pr-*"], names: "web" }, []],
     [{ task: "report.r1" }, ["report.r1.0.1"]],
     [{ roles: ["jobs"] }, ["report.r1.0.1", "report.r12.0.1"]],
     [{ since: "2026-01-01T00:00:01Z", until: "2026-01-01T01:00:02+01:00" }, ["pr-web.v1.a"]],

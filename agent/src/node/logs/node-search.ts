@@ -1,3 +1,4 @@
+import { fitsAny, isInScopes } from "../../model/access/scopes";
 import { Semaphore } from "../../model/semaphore";
 import type { Clock } from "../../ports/clock";
 import type { NodeAnswer, NodeQuestion } from "../../ports/log-search";
@@ -78,16 +79,15 @@ export class NodeSearch {
 
 type Chooser = (one: Pick<Period, "folder" | "task">) => boolean;
 
-function chooser({ roles, names = "*", except = "", task: wanted }: NodeQuestion): Chooser {
+function chooser(question: NodeQuestion): Chooser {
+  const { roles, scopes, names = "*", except = "", task: wanted } = question;
   const patterns = names.split(",");
   const excepted = new Set(except.split(","));
   const isOwnerChosen = (folder: string): boolean => {
     const { role, name } = ownerOf(folder);
     if (roles?.includes(role) === false || excepted.has(name)) return false;
     if (wanted?.startsWith(`${name}.`) === false) return false;
-    return patterns.some((one) =>
-      one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one,
-    );
+    return (!scopes || isInScopes(scopes, role, name)) && fitsAny(patterns, name);
   };
   const owners = new Map<string, boolean>();
   return ({ folder, task }) => {

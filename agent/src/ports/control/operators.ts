@@ -1,3 +1,4 @@
+import type { Declared } from "../../model/access/declared";
 import type { Maintenance, MaintenanceWindow } from "../../model/node/maintenance";
 import type { Portion } from "../../model/sharing/portion";
 import type { ReservationChange } from "../../model/sharing/reservations";
@@ -63,10 +64,21 @@ export interface ReservationsControl {
   changeReserved(node: string, change: ReservationChange): Promise<void>;
 }
 
+/** The present state, by which a new definition or principal is judged. */
+export interface Declarations {
+  readonly principals: readonly Principal[];
+  readonly nodes: number;
+  things(): Iterable<Declared>;
+  /** false: it is known that no node can isolate a task. */
+  hasNetwork(): boolean;
+}
+
 /** Principals and their rights. Throws ControlError. */
 export interface PrincipalsControl {
   /** Throws `recovering` or `store-unavailable` if the store has not been read in this term. */
   principals(): readonly Principal[];
+  /** They may be old as long as `principals` throws. */
+  declarations(): Declarations;
   /** Durable when it resolves. The other agents learn of it a moment later. */
   putPrincipal(principal: Principal): Promise<Principal>;
   /** Throws `not-found`. */

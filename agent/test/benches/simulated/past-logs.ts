@@ -1,3 +1,4 @@
+import { isInScopes } from "../../../src/model/access/scopes";
 import { serviceOf } from "../../../src/model/task/output-copies";
 import { dayMs, weekMs } from "../../../src/ports/history";
 import type { FoundLine, KeptLine, LogQuestion, LogSearch } from "../../../src/ports/log-search";
@@ -15,6 +16,7 @@ export function pastLogs(scene: Scene): LogSearch {
     const { cursor = "0", limit = 1000 } = question;
     const all = [...outputsOf(scene, nowMs)]
       .filter(([name]) => isAmong(name, question.names ?? "*") && !isAmong(name, question.except))
+      .filter(([name]) => !question.scopes || isInScopes(question.scopes, "services", name))
       .flatMap(([, lines]) => matchesIn(lines, question))
       .sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
     const end = parseInt(cursor) + limit;

@@ -1,6 +1,6 @@
 /** Clusters without a story: one that runs nothing, and one that runs very much. */
 import { ClusterWorld } from "../../simulation/cluster-world";
-import { slowTiming } from "../../simulation/volume-cluster";
+import { slowTiming, VolumeCluster } from "../../simulation/volume-cluster";
 import { deploy, sized, startAgents, untilAllRun, type Scene } from "./scene";
 import { webServer } from "./shop-programs";
 
@@ -32,7 +32,16 @@ const parts = [
 
 export function emptyScene(): Scene {
   const adjust = sized("new", { cpus: 4, memMiB: 8192 });
-  const world = new ClusterWorld({ seed: 1, nodes: 4, unchecked: true, adjust });
+  return emptyOn(new ClusterWorld({ seed: 1, nodes: 4, unchecked: true, adjust }));
+}
+
+/** As `emptyScene`, on machines that can keep volumes. */
+export function diskScene(): Scene {
+  const adjust = sized("new", { cpus: 4, memMiB: 8192 });
+  return emptyOn(new VolumeCluster(1, 4, { unchecked: true, adjust }).world);
+}
+
+function emptyOn(world: ClusterWorld): Scene {
   return {
     world,
     programOf: () => webServer,

@@ -17,6 +17,10 @@ export interface FrameworkConfig extends cdktf.TerraformMetaArguments {
   */
   readonly commandImage?: string;
   /**
+  * Its tasks may use the node's network, paths and devices, which equals root on the nodes. Tasks of Mesos' frameworks use the node's network unless they ask for a bridge.
+  */
+  readonly mayEscape?: boolean | cdktf.IResolvable;
+  /**
   * Name of the principal that the framework connects as.
   */
   readonly name: string;
@@ -211,6 +215,7 @@ export class Framework extends cdktf.TerraformResource {
     });
     this._cluster = config.cluster;
     this._commandImage = config.commandImage;
+    this._mayEscape = config.mayEscape;
     this._name = config.name;
     this._rate.internalValue = config.rate;
     this._roles = config.roles;
@@ -253,6 +258,22 @@ export class Framework extends cdktf.TerraformResource {
   // id - computed: true, optional: false, required: false
   public get id() {
     return this.getStringAttribute('id');
+  }
+
+  // may_escape - computed: true, optional: true, required: false
+  private _mayEscape?: boolean | cdktf.IResolvable;
+  public get mayEscape() {
+    return this.getBooleanAttribute('may_escape');
+  }
+  public set mayEscape(value: boolean | cdktf.IResolvable) {
+    this._mayEscape = value;
+  }
+  public resetMayEscape() {
+    this._mayEscape = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get mayEscapeInput() {
+    return this._mayEscape;
   }
 
   // name - computed: false, optional: false, required: true
@@ -326,6 +347,7 @@ export class Framework extends cdktf.TerraformResource {
     return {
       cluster: cdktf.stringToTerraform(this._cluster),
       command_image: cdktf.stringToTerraform(this._commandImage),
+      may_escape: cdktf.booleanToTerraform(this._mayEscape),
       name: cdktf.stringToTerraform(this._name),
       rate: frameworkRateToTerraform(this._rate.internalValue),
       roles: cdktf.listMapper(cdktf.stringToTerraform, false)(this._roles),
@@ -346,6 +368,12 @@ export class Framework extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      may_escape: {
+        value: cdktf.booleanToHclTerraform(this._mayEscape),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       name: {
         value: cdktf.stringToHclTerraform(this._name),

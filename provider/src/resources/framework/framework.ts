@@ -30,7 +30,13 @@ export const framework: DeclaredResource<Principal, FrameworkModel> = {
   refreshed: frameworkModel,
   imported(found, place) {
     const unset = { token: null, rate: null, command_image: null };
-    return frameworkModel(found, { ...place, ...unset, token_version: 1, roles: [] });
+    return frameworkModel(found, {
+      ...place,
+      ...unset,
+      token_version: 1,
+      roles: [],
+      may_escape: false,
+    });
   },
 };
 
@@ -73,9 +79,10 @@ function planFramework({ planned, prior }: PlanRequest<typeof frameworkSchema>):
 
 function principalOf(model: FrameworkModel, token: string): PrincipalInput {
   const { name, roles } = model;
+  const given = model.may_escape ? [...rights, "escape"] : rights;
   return {
     name,
-    rights: Object.fromEntries(rights.map((right) => [right, [...roles]])),
+    rights: Object.fromEntries(given.map((right) => [right, [...roles]])),
     tokens: [digestOf(token)],
     ...inputOf(principalFields, model),
   };
@@ -94,6 +101,7 @@ function frameworkModel(found: Principal, prior: FrameworkModel): FrameworkModel
   return {
     ...prior,
     roles,
+    may_escape: roles.length > 0 && roles.every((role) => found.rights.escape?.includes(role)),
     ...modelOf(principalFields, found, prior),
     token: isHis ? token : null,
   };

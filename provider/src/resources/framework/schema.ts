@@ -3,7 +3,7 @@ import { attributes, custom, requiresReplace, stringMatches, types } from "../..
 import type { Model, PlanModel } from "../../plugin";
 import { attributesOf } from "../defined/attributes";
 
-const { list, number, string } = attributes;
+const { bool, list, number, string } = attributes;
 
 const secret = { computed: true, sensitive: true } as const;
 
@@ -70,6 +70,12 @@ export const frameworkSchema = {
       ],
       description:
         "Roles in which the framework may register, launch tasks, reserve resources and see what runs, including the roles below them.",
+    }),
+    may_escape: bool({
+      optional: true,
+      default: false,
+      description:
+        "Its tasks may use the node's network, paths and devices, which equals root on the nodes. Tasks of Mesos' frameworks use the node's network unless they ask for a bridge.",
     }),
     ...attributesOf(principalFields),
     token_version: number({

@@ -26,8 +26,20 @@ export interface Mirrored {
 
 const ofTasks: Omit<Shape<LiveTask>, "key"> = {
   role: ({ role }) => role,
+  thing: ({ id }) => id,
   service: ({ service }) => service,
 };
+
+const ofNamed: Omit<Shape<LiveItems["activity" | "problems"]>, "key"> = {
+  role: ({ role }) => role,
+  thing: ({ name }) => name,
+};
+
+function ofFramework(framework: {
+  readonly name: string;
+}): Omit<Shape<LiveItems["services" | "jobs" | "volumes"]>, "key"> {
+  return { role: () => framework.name, thing: ({ spec }) => spec.name };
+}
 
 /**
  * The collections for one term. `tasks` comes first, because it refuses while agents are still
@@ -48,17 +60,17 @@ export function mirroredCollections(
     mirrored("reservations", { role: ({ role }) => role }, (master) =>
       master.reserved().flatMap(reservationsOn),
     ),
-    mirrored("services", { role: () => servicesFramework.name }, (master) =>
+    mirrored("services", ofFramework(servicesFramework), (master) =>
       master.commandsOf(servicesFramework).services(),
     ),
-    mirrored("jobs", { role: () => jobsFramework.name }, (master) =>
+    mirrored("jobs", ofFramework(jobsFramework), (master) =>
       results.jobs(master.commandsOf(jobsFramework)),
     ),
-    mirrored("volumes", { role: () => volumesFramework.name }, (master) =>
+    mirrored("volumes", ofFramework(volumesFramework), (master) =>
       master.commandsOf(volumesFramework).volumes(),
     ),
     mirrored("roles", { role: ({ name }) => name }, (master) => master.roles()),
-    mirrored("activity", { role: ({ role }) => role }, (master) => master.activity()),
+    mirrored("activity", ofNamed, (master) => master.activity()),
     mirroredProblems(consul),
   ];
 }
@@ -73,10 +85,7 @@ function mirrored<Name extends Collection>(
 }
 
 function mirroredProblems(consul: () => string | undefined): Mirrored {
-  const mirror = new Mirror<LiveItems["problems"]>({
-    role: ({ role }) => role,
-    key: keyOf.problems,
-  });
+  const mirror = new Mirror<LiveItems["problems"]>({ ...ofNamed, key: keyOf.problems });
   return {
     name: "problems",
     *update(master) {

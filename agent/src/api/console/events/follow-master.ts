@@ -1,5 +1,6 @@
 import { errorMessage } from "../../../model/error-message";
 import { every, type Clock, sleep } from "../../../ports/clock";
+import { markOfRights } from "../../access/access";
 import { refusalIn } from "../../http/ask-agent";
 import type { ConsoleWorld } from "../../http/console-routes";
 import { forwarded } from "../../http/ask-master";
@@ -51,7 +52,7 @@ export async function followMaster(
 
 function situationOf({ control }: StreamWorld, { access }: Following): string {
   const { term, master } = control().agent.status();
-  return JSON.stringify([term, master?.api, access.rights]);
+  return JSON.stringify([term, master?.api, markOfRights(access)]);
 }
 
 async function readMaster(

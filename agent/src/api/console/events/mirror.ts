@@ -8,6 +8,8 @@ export interface Entry {
   readonly key: string;
   /** Readers need `read` in this role. undefined: everybody may read it. */
   readonly role: string | undefined;
+  /** A principal with scopes sees the item if this name is in them. */
+  readonly thing: string | undefined;
   /** The service of a task. */
   readonly service: string | undefined;
   /** undefined: the item has been removed. */
@@ -17,6 +19,7 @@ export interface Entry {
 export interface Shape<Item> {
   key(item: Item): string;
   role(item: Item): string | undefined;
+  thing?(item: Item): string;
   service?(item: Item): string | undefined;
 }
 
@@ -71,7 +74,9 @@ export class Mirror<Item> {
       before.item = item;
       return undefined;
     }
-    const entry = { key, role: this.shape.role(item), service: this.shape.service?.(item), json };
+    const { shape } = this;
+    const [thing, service] = [shape.thing?.(item), shape.service?.(item)];
+    const entry = { key, role: shape.role(item), thing, service, json };
     this.held.set(key, { item, entry, seenIn: this.updates });
     return entry;
   }

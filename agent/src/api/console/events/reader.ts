@@ -71,8 +71,8 @@ export class Reader {
     yield "}";
   }
 
-  private sees({ role, service }: Entry): boolean {
-    return (this.wish.service ?? service) === service && maySee(this.wish.access, role);
+  private sees({ role, thing, service }: Entry): boolean {
+    return (this.wish.service ?? service) === service && maySee(this.wish.access, role, thing);
   }
 }
 

@@ -18,7 +18,7 @@ export async function sendServiceLines(
   const service = parseName(request);
   const query = parseQuery(serviceLinesSchema, request);
   const access = world.guard.accessOf(request.raw);
-  access.demand("read", servicesRole, `read the logs of service '${service}'`);
+  access.demand("read", servicesRole, `read the logs of service '${service}'`, service);
   const { authorization } = request.headers;
   if (authorization === undefined)
     throw refuse(

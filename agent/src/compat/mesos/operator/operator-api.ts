@@ -46,7 +46,7 @@ interface Asked extends SchedulerCluster {
 
 type GetterType = Extract<OperatorCallType, `GET_${string}`>;
 type Getter = (asked: Asked) => object;
-const getters: Readonly<Record<GetterType, Getter>> = {
+export const getters: Readonly<Record<GetterType, Getter>> = {
   GET_HEALTH: () => ({ healthy: true }),
   GET_FLAGS: ({ agent }) => ({ flags: flagsOf(agent.status()) }),
   GET_VERSION: ({ agent }) => ({

@@ -1,4 +1,5 @@
 import { ControlError } from "../../../../ports/control";
+import type { App } from "../../apps";
 import { type Asked, type Change, isSet } from "../../seam";
 import type { Journal } from "../journal";
 import { type Live, liveFor } from "../live";
@@ -56,12 +57,29 @@ export class Reader {
     return this.asked.request.master.revision() + this.journal.cancellations;
   }
 
+  /** Every reader gets every change, also those of scopes that its client may not see. */
+  private seenPartOf(change: Change): Change[] {
+    const maySee = ({ view }: App): boolean => {
+      try {
+        this.asked.services.service(view.spec.name);
+        return true;
+      } catch (error) {
+        return error instanceof ControlError && error.fault === "not-found";
+      }
+    };
+    const [before, after] = [change.before.filter(maySee), change.after.filter(maySee)];
+    const isHidden =
+      before.length + after.length === 0 && change.before.length + change.after.length > 0;
+    return isHidden ? [] : [{ ...change, before, after }];
+  }
+
   private compare(live: Live): MarathonEvent[] {
     const isFirst = this.apps === undefined;
     const now = new Map(live.apps.map((app) => [app.id, app]));
     const apps = { before: this.apps ?? now, now };
     this.apps = now;
-    const begun = this.deployments.begun(live, apps, this.changes.splice(0));
+    const changes = this.changes.splice(0).flatMap((change) => this.seenPartOf(change));
+    const begun = this.deployments.begun(live, apps, changes);
     if (isFirst && isSet(this.asked.request.query, "resumed")) {
       const since = isoTime(this.asked.wallMs() - recalledMs);
       this.deployments.recall(
