@@ -276,6 +276,7 @@ describe("whatever Terraform knows only later", () => {
     };
     return {
       image: "i",
+      sharedWith: ["pr-*"],
       cpus: 1,
       memory: MiB,
       gpus: 1,
@@ -397,6 +398,7 @@ describe("whatever Terraform knows only later", () => {
     };
     const sample: Named<DataVolumeProps> = {
       name: "data",
+      sharedWith: ["pr-*"],
       size: MiB,
       storage: { storageName: "store-client", constraintsFor: (own) => own },
       form: "image",
@@ -466,6 +468,7 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a load balancer and its rules", () => {
     const sample: Named<LoadBalancerProps> = {
+      sharedWith: ["pr-*"],
       listeners: [
         {
           port: 80,
@@ -534,6 +537,7 @@ describe("whatever Terraform knows only later", () => {
     const framework: Named<Omit<FrameworkProps, "share">> = {
       name: "spark",
       roles: ["eng"],
+      mayEscape: true,
       callsPerSecond: 2,
       commandImage: "sh",
     };

@@ -16,6 +16,7 @@ import { readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
 import type { Service } from "./service";
+import { sharingConfig } from "./sharing";
 import type { Size } from "./size";
 
 /** HAProxy's statistics page. */
@@ -158,6 +159,12 @@ export interface LoadBalancerProps extends Limits {
   readonly drainMs?: number;
   /** Serves HAProxy's statistics page. @default none */
   readonly stats?: Stats;
+  /**
+   * Other stacks may link to it only if this names them or their scope. `"pr-*"` stands for all that
+   * begin so.
+   * @default none
+   */
+  readonly sharedWith?: readonly string[];
   /** Further constraints; there is always at most one instance per node. @default none */
   readonly constraints?: readonly Constraint[];
 }
@@ -309,6 +316,7 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
     ...(https && { https: https as LoadBalancerHttps }),
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),
     ...constraintsConfig(constraints),
+    ...sharingConfig(config.sharedWith),
   };
 }
 

@@ -87,13 +87,13 @@ export interface ServiceProps extends WorkloadProps {
    */
   readonly formerImages?: readonly string[];
   /**
-   * With `formerImages`: a plan that changes the image runs this in an instance, as that is before the
+   * With `formerImages`: a plan that changes the image runs this in each instance, as that is before the
    * deploy. With the exit code 0 the service moves. With 1 it stays, and the plan shows the last line.
    * @default only `formerImages` decides
    */
   readonly mayChangeImage?: readonly string[];
   /**
-   * A plan that changes the service, or renames its system, runs this in an instance. With the exit
+   * A plan that changes the service, or renames its system, runs this in each instance. With the exit
    * code 1 the plan refuses, and shows the last line.
    * @default none
    */

@@ -9,6 +9,7 @@ import { type BackupHome, backupOf, sourceOf } from "./inherited-backup";
 import { literal, readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
+import { sharingConfig } from "./sharing";
 import type { Size } from "./size";
 import { backupConfig, durationOf, repositoryConfig } from "./volume-backup";
 import type { Backup, BackupTerms, Interval, RestoreSource } from "./volume-backup";
@@ -93,6 +94,12 @@ export interface DataVolumeProps {
   readonly restoreFrom?: RestoreSource;
   /** The reaction when its node is declared gone. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
+  /**
+   * Other stacks may mount it, or restore its backups, only if this names them or their scope. `"pr-*"` stands for all that
+   * begin so.
+   * @default none
+   */
+  readonly sharedWith?: readonly string[];
   /** Whether a destroy keeps the data. @default "keep" */
   readonly onDestroy?: "keep" | "delete";
   /** How long deleted data can still be brought back. @default 1 hour */
@@ -119,6 +126,7 @@ export class DataVolume extends Construct {
     const volume = {
       name: this.name,
       ...given({ scope: this.scopeName }, "scope"),
+      ...sharingConfig(config.sharedWith),
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),

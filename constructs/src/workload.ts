@@ -15,6 +15,7 @@ import type { Late } from "./late";
 import { checkedName } from "./names";
 import { portsOf } from "./ports";
 import type { ServicePort } from "./ports";
+import { sharingConfig } from "./sharing";
 import { Size } from "./size";
 import { type Linkable, type Usable, withUses } from "./uses";
 
@@ -114,6 +115,12 @@ export interface WorkloadProps {
    * @default none
    */
   readonly dependsOn?: readonly Deployed[];
+  /**
+   * Other stacks may name it, as in a link, only if this names them or their scope. `"pr-*"` stands for all that
+   * begin so.
+   * @default none
+   */
+  readonly sharedWith?: readonly string[];
   /** Environment variables of the containers. @default none */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -178,6 +185,7 @@ type Common = Pick<
   ServiceResourceConfig,
   | "name"
   | "scope"
+  | "sharedWith"
   | "volumes"
   | "cluster"
   | "image"
@@ -235,6 +243,7 @@ export abstract class Workload extends Construct {
   protected readonly title: string;
   /** undefined: the containers have chosen another network. */
   readonly #hasNetwork: InCluster["hasNetwork"];
+  readonly #sharedWith: WorkloadProps["sharedWith"];
 
   protected constructor(
     scope: Construct,
@@ -245,6 +254,7 @@ export abstract class Workload extends Construct {
     super(scope, id);
     this.name = checkedName(kind, config.name);
     this.scopeName = config.scopeName;
+    this.#sharedWith = config.sharedWith;
     this.title = `${kind} '${this.name}'`;
     this.image = imageOf(this, config.image);
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
@@ -279,6 +289,7 @@ export abstract class Workload extends Construct {
     return {
       name: this.name,
       ...given({ scope: this.scopeName }, "scope"),
+      ...sharingConfig(this.#sharedWith),
       cluster: accessKey,
       image: this.image,
       cpus: this.cpus,

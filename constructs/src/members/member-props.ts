@@ -12,7 +12,7 @@ export interface MemberProps
   extends
     RenameProps,
     Pick<DataVolumeProps, (typeof volumeProps)[number]>,
-    Pick<ServiceProps, "constraints" | "registryAuth"> {
+    Pick<ServiceProps, "constraints" | "registryAuth" | "sharedWith"> {
   /** How many members run, each on a node of its own. @default the system's */
   readonly members?: number;
   /** The size of each member's volume. @default the system's */

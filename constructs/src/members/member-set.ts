@@ -176,7 +176,7 @@ export class MemberSet {
       ...service,
       ...(props.image === undefined &&
         given({ formerImages, mayChangeImage }, "formerImages", "mayChangeImage")),
-      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
+      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth", "sharedWith"),
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
       network: "host",

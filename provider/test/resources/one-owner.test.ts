@@ -250,3 +250,76 @@ describe("renamed_from that names another stack's volume", () => {
     expect((await production().apply(heir())).error).toBe("");
   });
 });
+
+describe.each<[string, string, Model]>([
+  ["covey_volume", "covey_service", { volumes: [{ volume: "app", target: "/data" }] }],
+  ["covey_volume", "covey_job", { volumes: [{ volume: "app", target: "/data", snapshot: true }] }],
+  ["covey_volume", "covey_service", { near: "app" }],
+  [
+    "covey_volume",
+    "covey_volume",
+    { restore_from: { repository: "/b", password: "p", volume: "app" } },
+  ],
+  ["covey_service", "covey_service", { links: { my_db: "app--primary" } }],
+  ["covey_load_balancer", "covey_job", { links: { front: "app" } }],
+  ["covey_job", "covey_job", { after: ["app"] }],
+])("a %s that a %s names by %j", (type, userType, naming) => {
+  const owned = (more: Model = {}): Model => ({ ...definitions[type]!(1), cluster: key, ...more });
+  const user = (more: Model = {}): Model => ({
+    ...definitions[userType]!(1),
+    ...{ name: "guest", cluster: key, ...naming, ...more },
+  });
+  const refusalOf = async (stack: string, more?: Model) => {
+    const { diagnostics } = await stackOf(userType, stack).plan(user(more));
+    return diagnostics.map(({ detail }) => detail).find((one) => one.includes("has not shared"));
+  };
+
+  it("is refused to another stack, until the owner adds the line of the refusal", async () => {
+    const production = stackOf(type, "production");
+    const first = succeeded(await production.apply(owned()));
+    expect(await refusalOf("production")).toBeUndefined();
+    const [, line = ""] = /sharedWith: (\[.*\])/.exec((await refusalOf("staging")) ?? "") ?? [];
+    succeeded(
+      await production.apply(
+        owned({ shared_with: [...(JSON.parse(line) as string[]), "pr-*"] }),
+        first,
+      ),
+    );
+    expect(await refusalOf("staging")).toBeUndefined();
+    expect(await refusalOf("shop", { scope: "pr-7" })).toBeUndefined();
+    expect(await refusalOf("shop", { scope: "test" })).toContain('sharedWith: ["test"]');
+  });
+
+  it("stays in use after the consent has ended, so that its stack can still plan a destroy", async () => {
+    const [production, staging] = [stackOf(type, "production"), stackOf(userType, "staging")];
+    const first = succeeded(await production.apply(owned({ shared_with: ["*"] })));
+    const used = succeeded(await staging.apply(user()));
+    succeeded(await production.apply(owned(), first));
+    expect(JSON.stringify((await staging.plan(user(), used)).diagnostics)).not.toContain("shared");
+  });
+
+  it("is refused in the apply, if the other stack has come after the plan", async () => {
+    const answers = [`${type}.app`];
+    const blind = stackOf(userType, "staging", "staging", {
+      addressOf: () => Promise.resolve(answers.shift()),
+    });
+    succeeded(await stackOf(type, "production").apply(owned()));
+    expect((await blind.apply(user())).error).toContain("has not shared it with 'staging'");
+  });
+});
+
+it("refuses the image of another stack", async () => {
+  succeeded(
+    await stackOf("covey_image", "production").apply({
+      ...definitions["covey_image"]!(1),
+      cluster: key,
+    }),
+  );
+  const image = `covey.invalid/app@sha256:${"0".repeat(64)}`;
+  const { error } = await stackOf("covey_job", "staging").apply({
+    name: "guest",
+    image,
+    cluster: key,
+  });
+  expect(error).toContain("Build the image in this stack");
+});

@@ -169,6 +169,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly secrets?: { [key: string]: string };
   /**
+  * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
+  */
+  readonly sharedWith?: string[];
+  /**
   * A run that waits this long for a node or a volume, while none of its containers runs, has failed. Default: 24 hours, or until the schedule's next time if that would be skipped or would replace the run, but 30 seconds at least.
   */
   readonly startWithinMs?: number;
@@ -1384,7 +1388,7 @@ export interface JobContainer {
   */
   readonly aliases?: string[];
   /**
-  * Capabilities beside Docker's defaults, such as `NET_ADMIN`, or `ALL`.
+  * Further capabilities, such as `NET_ADMIN`, or `ALL`. A container has Docker's defaults without `NET_RAW`.
   */
   readonly capAdd?: string[];
   /**
@@ -3675,6 +3679,7 @@ export class Job extends cdktf.TerraformResource {
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
+    this._sharedWith = config.sharedWith;
     this._startWithinMs = config.startWithinMs;
     this._timeZone = config.timeZone;
     this._timeoutMs = config.timeoutMs;
@@ -4333,6 +4338,22 @@ export class Job extends cdktf.TerraformResource {
     return this._secrets;
   }
 
+  // shared_with - computed: false, optional: true, required: false
+  private _sharedWith?: string[];
+  public get sharedWith() {
+    return this.getListAttribute('shared_with');
+  }
+  public set sharedWith(value: string[]) {
+    this._sharedWith = value;
+  }
+  public resetSharedWith() {
+    this._sharedWith = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sharedWithInput() {
+    return this._sharedWith;
+  }
+
   // start_within_ms - computed: false, optional: true, required: false
   private _startWithinMs?: number;
   public get startWithinMs() {
@@ -4475,6 +4496,7 @@ export class Job extends cdktf.TerraformResource {
       secret_access: jobSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
+      shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       start_within_ms: cdktf.numberToTerraform(this._startWithinMs),
       time_zone: cdktf.stringToTerraform(this._timeZone),
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
@@ -4725,6 +4747,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "map",
         storageClassType: "stringMap",
+      },
+      shared_with: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._sharedWith),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       start_within_ms: {
         value: cdktf.numberToHclTerraform(this._startWithinMs),

@@ -113,6 +113,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly servesDomains?: boolean | cdktf.IResolvable;
   /**
+  * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
+  */
+  readonly sharedWith?: string[];
+  /**
   * HAProxy's own statistics page. Default: none.
   */
   readonly stats?: LoadBalancerStats;
@@ -2615,6 +2619,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._retries = config.retries;
     this._serverTimeoutMs = config.serverTimeoutMs;
     this._servesDomains = config.servesDomains;
+    this._sharedWith = config.sharedWith;
     this._stats.internalValue = config.stats;
     this._streamTimeoutMs = config.streamTimeoutMs;
     this._timeouts.internalValue = config.timeouts;
@@ -3046,6 +3051,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._servesDomains;
   }
 
+  // shared_with - computed: false, optional: true, required: false
+  private _sharedWith?: string[];
+  public get sharedWith() {
+    return this.getListAttribute('shared_with');
+  }
+  public set sharedWith(value: string[]) {
+    this._sharedWith = value;
+  }
+  public resetSharedWith() {
+    this._sharedWith = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sharedWithInput() {
+    return this._sharedWith;
+  }
+
   // stats - computed: false, optional: true, required: false
   private _stats = new LoadBalancerStatsOutputReference(this, "stats");
   public get stats() {
@@ -3136,6 +3157,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       retries: cdktf.numberToTerraform(this._retries),
       server_timeout_ms: cdktf.numberToTerraform(this._serverTimeoutMs),
       serves_domains: cdktf.booleanToTerraform(this._servesDomains),
+      shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       stats: loadBalancerStatsToTerraform(this._stats.internalValue),
       stream_timeout_ms: cdktf.numberToTerraform(this._streamTimeoutMs),
       timeouts: loadBalancerTimeoutsToTerraform(this._timeouts.internalValue),
@@ -3299,6 +3321,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      shared_with: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._sharedWith),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       stats: {
         value: loadBalancerStatsToHclTerraform(this._stats.internalValue),

@@ -125,7 +125,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly loadCommand?: ServiceLoadCommand;
   /**
-  * A plan that changes `image` runs this command in an instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.
+  * A plan that changes `image` runs this command in each instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.
   */
   readonly mayChangeImage?: string[];
   /**
@@ -133,7 +133,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly mayStop?: ServiceMayStop;
   /**
-  * A plan that changes the service, or renames its system, runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.
+  * A plan that changes the service, or renames its system, runs this command in each instance. With the exit code 1 the plan refuses, with the command's last line.
   */
   readonly mayUpdate?: string[];
   /**
@@ -228,6 +228,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * With `network = "host"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must be outside the node's range. The first is the service's port in DNS.
   */
   readonly sharedPorts?: number[];
+  /**
+  * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
+  */
+  readonly sharedWith?: string[];
   /**
   * The system that the service is a part of. Plans check its renames and its removal by it. A change restarts nothing.
   */
@@ -1758,7 +1762,7 @@ export interface ServiceContainer {
   */
   readonly aliases?: string[];
   /**
-  * Capabilities beside Docker's defaults, such as `NET_ADMIN`, or `ALL`.
+  * Further capabilities, such as `NET_ADMIN`, or `ALL`. A container has Docker's defaults without `NET_RAW`.
   */
   readonly capAdd?: string[];
   /**
@@ -7270,6 +7274,7 @@ export class Service extends cdktf.TerraformResource {
     this._secrets = config.secrets;
     this._servesDomains.internalValue = config.servesDomains;
     this._sharedPorts = config.sharedPorts;
+    this._sharedWith = config.sharedWith;
     this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
@@ -8168,6 +8173,22 @@ export class Service extends cdktf.TerraformResource {
     return this._sharedPorts;
   }
 
+  // shared_with - computed: false, optional: true, required: false
+  private _sharedWith?: string[];
+  public get sharedWith() {
+    return this.getListAttribute('shared_with');
+  }
+  public set sharedWith(value: string[]) {
+    this._sharedWith = value;
+  }
+  public resetSharedWith() {
+    this._sharedWith = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sharedWithInput() {
+    return this._sharedWith;
+  }
+
   // system - computed: false, optional: true, required: false
   private _system = new ServiceSystemOutputReference(this, "system");
   public get systemAttribute() {
@@ -8330,6 +8351,7 @@ export class Service extends cdktf.TerraformResource {
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       serves_domains: serviceServesDomainsToTerraform(this._servesDomains.internalValue),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
+      shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
@@ -8670,6 +8692,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "list",
         storageClassType: "numberList",
+      },
+      shared_with: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._sharedWith),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       system: {
         value: serviceSystemToHclTerraform(this._system.internalValue),

@@ -85,6 +85,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly scope?: string;
   /**
+  * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
+  */
+  readonly sharedWith?: string[];
+  /**
   * Reserved on its node, for each member. It can grow, but not shrink.
   */
   readonly sizeMib: number;
@@ -1692,6 +1696,7 @@ export class Volume extends cdktf.TerraformResource {
     this._replaceAfterMs = config.replaceAfterMs;
     this._restoreFrom.internalValue = config.restoreFrom;
     this._scope = config.scope;
+    this._sharedWith = config.sharedWith;
     this._sizeMib = config.sizeMib;
     this._snapshots.internalValue = config.snapshots;
     this._startEmpty = config.startEmpty;
@@ -2011,6 +2016,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._scope;
   }
 
+  // shared_with - computed: false, optional: true, required: false
+  private _sharedWith?: string[];
+  public get sharedWith() {
+    return this.getListAttribute('shared_with');
+  }
+  public set sharedWith(value: string[]) {
+    this._sharedWith = value;
+  }
+  public resetSharedWith() {
+    this._sharedWith = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sharedWithInput() {
+    return this._sharedWith;
+  }
+
   // size_mib - computed: false, optional: false, required: true
   private _sizeMib?: number;
   public get sizeMib() {
@@ -2118,6 +2139,7 @@ export class Volume extends cdktf.TerraformResource {
       replace_after_ms: cdktf.numberToTerraform(this._replaceAfterMs),
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
       scope: cdktf.stringToTerraform(this._scope),
+      shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
       snapshots: volumeSnapshotsToTerraform(this._snapshots.internalValue),
       start_empty: cdktf.booleanToTerraform(this._startEmpty),
@@ -2241,6 +2263,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      shared_with: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._sharedWith),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       size_mib: {
         value: cdktf.numberToHclTerraform(this._sizeMib),

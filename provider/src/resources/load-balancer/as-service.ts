@@ -25,9 +25,9 @@ import type { LoadBalancerModel } from "./schema";
  */
 const handOverDirectory = { source: "/var/opt", target: "/run/hand-over", read_only: false };
 
-const { image, instances, everywhere, cpus, memMiB, constraints } = serviceInputFields;
+const { image, instances, everywhere, cpus, memMiB, constraints, sharedWith } = serviceInputFields;
 /** Fields that a load balancer has in common with its service. */
-const sameFields = { image, instances, everywhere, cpus, memMiB, constraints };
+const sameFields = { image, instances, everywhere, cpus, memMiB, constraints, sharedWith };
 
 /** `everywhere` implies it, and allows no constraint that compares nodes. */
 const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
@@ -85,6 +85,7 @@ export function asService(
     cpus,
     memory_mib,
     timeouts,
+    shared_with: model.shared_with,
     network: "host",
     ports: [
       { name: statusPort, container_port: 0, host_port: null, protocol: "tcp", public: null },

@@ -237,6 +237,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   image: "",
   instances: 0,
   everywhere: null,
+  shared_with: null,
   cpus: 0,
   memory_mib: 0,
   listeners: [],

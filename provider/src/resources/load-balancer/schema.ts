@@ -221,6 +221,7 @@ export const loadBalancerSchema = {
       description: "The password of the statistics page, given or generated.",
     }),
     constraints: ofService.constraints,
+    shared_with: ofService.shared_with,
     timeouts: serviceTimeouts,
     haproxy_config: string({
       computed: true,

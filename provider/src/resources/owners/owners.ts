@@ -6,10 +6,11 @@
  * id, because the stack's own id changes when its state moves, and an import keeps the former owner
  * until the first change.
  */
+import { isDeepStrictEqual } from "node:util";
 import { type CallOptions, type Claim, clashes, type Owner } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { isUnknown } from "../../plugin";
-import type { DeferrableContext, Resource, ResourceContext } from "../../plugin";
+import type { DeferrableContext, PluginError, Resource, ResourceContext } from "../../plugin";
 import { isSameCluster, persist, withCluster } from "../cluster-client";
 import { declaredId, declareWithinMs } from "../declared";
 import { askBriefly } from "../plan/ask-briefly";
@@ -18,6 +19,7 @@ import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import type { AddressOf } from "../replacements/refusals";
 import { deadlineIn } from "../waiting";
+import { consents, grantorsOf, notShared, referencesIn, useOf } from "./consent";
 import { newClaims, refuseSecondClaim, takenDomain } from "./domains";
 import { belongsToAnother, existsAlready, leftAlone, takesFromAnother } from "./refusals";
 import type { Stack } from "./stack";
@@ -81,6 +83,7 @@ export class Owners {
       create: async (context, plan) => {
         await this.#refuseTakeOver(context as Context, takenOver(type, plan, undefined));
         await this.#refuseDomains(context as Context, thingOf(type, plan), newClaims(type, plan));
+        await this.#refuseUses(context as Context, thingOf(type, plan), plan);
         await this.#claim(context as Context, thingOf(type, plan), plan);
         return definition.create(context, plan);
       },
@@ -88,6 +91,7 @@ export class Owners {
         const [context, thing] = [given as Context, thingOf(type, plan)];
         await this.#refuseTakeOver(context, takenOver(type, plan, state));
         await this.#refuseDomains(context, thing, newClaims(type, plan, state));
+        await this.#refuseUses(context, thing, plan);
         if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
           const owner = await ownerOf(context, thing);
@@ -163,12 +167,48 @@ export class Owners {
     if (owner) throw belongsToAnother(thing, owner, this.stack);
     const ofSource = source && (await foreignOwnerOf(source));
     if (ofSource) throw takesFromAnother(source, ofSource, this.stack);
+    // A destroy begins with an ordinary plan, which must pass after a consent is withdrawn.
+    const notAllowed =
+      referencesIn(planned).length > 0 &&
+      !isDeepStrictEqual(planned, prior) &&
+      (await askBriefly(context, thing.cluster, (client, call) =>
+        this.#foreignUse(context, planned, client, call),
+      ));
+    if (notAllowed) throw notAllowed;
     const claims = newClaims(type, planned, prior);
     if (claims.length === 0) return;
     const taken = await askBriefly(context, thing.cluster, (client, call) =>
       this.#foreignClaim(context, { thing, claims }, client, call),
     );
     if (taken) throw takenDomain(thing, taken, this.stack);
+  }
+
+  async #refuseUses(context: Context, thing: Thing, plan: Model): Promise<void> {
+    if (referencesIn(plan).length === 0) return;
+    const ask = askPatiently(context, thing, declareWithinMs, "saved");
+    const notAllowed = await ask((client) => this.#foreignUse(context, plan, client));
+    if (notAllowed) throw notAllowed;
+  }
+
+  /** The refusal for the first thing that the resource names and that another stack has not shared. */
+  async #foreignUse(
+    context: Context,
+    model: Model,
+    client: CoveyClient,
+    call?: CallOptions,
+  ): Promise<PluginError | undefined> {
+    const cluster = String(model["cluster"]);
+    const owners = await ownersIn(context, cluster, client, call);
+    for (const use of referencesIn(model).flatMap((one) => useOf(one, cluster, owners) ?? [])) {
+      const owner = await this.#foreignOwner(context, use.thing, client, call);
+      if (!owner) continue;
+      const found = await Promise.all(
+        grantorsOf(use).map((one) => one.declared.find(client, one.name)),
+      );
+      if (!found.some((view) => consents(view, model, this.stack)))
+        return notShared(use, owner, model, this.stack);
+    }
+    return undefined;
   }
 
   async #refuseDomains(context: Context, thing: Thing, claims: readonly Claim[]): Promise<void> {

@@ -81,12 +81,12 @@ export const serviceSchema = {
     may_change_image: list(types.string, {
       optional: true,
       description:
-        "A plan that changes `image` runs this command in an instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.",
+        "A plan that changes `image` runs this command in each instance. With the exit code 0 the service leaves even one of `former_images`. With 1 it keeps its image, and the plan shows the command's last line.",
     }),
     may_update: list(types.string, {
       optional: true,
       description:
-        "A plan that changes the service, or renames its system, runs this command in an instance. With the exit code 1 the plan refuses, with the command's last line.",
+        "A plan that changes the service, or renames its system, runs this command in each instance. With the exit code 1 the plan refuses, with the command's last line.",
     }),
     system: systemAttribute,
     content: contentAttribute,
