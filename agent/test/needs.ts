@@ -70,3 +70,10 @@ function programProbe(program: string, args: readonly string[], hint: string): T
   return () =>
     spawnSync(program, args, { stdio: "ignore", timeout: 10_000 }).status === 0 ? undefined : hint;
 }
+
+/** Whether packet rules can be tried in network namespaces of the test's own. */
+export const namespacesProbe: ToolProbe = programProbe(
+  "sh",
+  ["-c", "unshare --net nft list ruleset && ip -V && curl -V && busybox true"],
+  "it needs root and the packages nftables, iproute2, curl and busybox-static",
+);

@@ -100,8 +100,8 @@ export interface ClusterProps {
   readonly encryption?: boolean | Encryption;
   /**
    * Gives each container of services and jobs an address of its own, so that links carry every
-   * port. With `isolation`, it reaches only what it links to. Without the network, links carry
-   * the declared ports.
+   * port, and so that it reaches other scopes only by links. Without the network, links carry the
+   * declared ports. `false` also allows several scopes on hosts that cannot have the network.
    * @default true with `encryption`
    */
   readonly network?: boolean | Network;
@@ -195,6 +195,7 @@ export class Cluster extends DeployTarget {
     if (props.backup) declareBackup(this, this.resource, props.backup);
     if (props.notify !== undefined) this.notify = declareNotify(this, props.notify);
     this.node.addValidation({ validate: () => this.missingVoters() });
+    this.node.addValidation({ validate: () => this.scopesWithoutEdge() });
   }
 
   /** A copy. `addNode` adds to the list. */
@@ -373,6 +374,15 @@ export class Cluster extends DeployTarget {
   private has(part: "firewall" | "network"): boolean {
     const areServers = this.allNodes.every(({ host }) => host.kind === "ssh");
     return part in this.protection || (areServers && serversHave(this.protection, part));
+  }
+
+  /** Servers lack the network only if the program says so. */
+  private scopesWithoutEdge(): string[] {
+    const scopes = new Set([...this.services, ...this.jobs].map(({ scopeName }) => scopeName));
+    if (scopes.size <= 1 || this.hasNetwork || this.protection.without) return [];
+    return [
+      `cluster '${this.name}' has ${scopes.size} scopes${scopes.has(undefined) ? ", of which one is what lies outside the others" : ""}, and only servers can keep them apart, so their containers would reach each other: use Host.ssh, or accept that by 'network: false' on the cluster`,
+    ];
   }
 
   private checkHosts(): void {

@@ -42,7 +42,6 @@ const loadBalancerUnits: Units<LoadBalancerProps> = {
 /** A cluster as the place of services, jobs and their volumes, whichever program owns its nodes. */
 export abstract class DeployTarget extends SystemTarget {
   readonly name: string;
-  readonly #asksForNetwork: boolean;
   protected readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
@@ -52,6 +51,8 @@ export abstract class DeployTarget extends SystemTarget {
   private readonly allScopes: Scope[] = [];
   /** Whether other stacks are likely to deploy the same program under other scopes. */
   protected readonly isShared: boolean = false;
+  /** Isolation keeps the things of this stack together. undefined: they are with the cluster's own. */
+  protected stackName: string | undefined;
 
   protected constructor(scope: Construct, id: string, { name, movedFrom, network }: TargetProps) {
     super(scope, id);
@@ -60,15 +61,12 @@ export abstract class DeployTarget extends SystemTarget {
       throw new Error(
         `cluster '${this.name}': network is known only at the deploy, but must be true, false or an object; its 'range' and 'isolation' may be known later`,
       );
-    this.#asksForNetwork = Boolean(network);
     declareProvider(this);
     followMoves(this, { name: this.name, movedFrom });
   }
 
   /** Whether services and jobs run on the cluster network, unless they choose another. */
-  get hasNetwork(): boolean {
-    return this.#asksForNetwork;
-  }
+  abstract get hasNetwork(): boolean;
 
   /** The attribute `cluster` of each resource. */
   protected abstract get reference(): string;
@@ -218,6 +216,7 @@ export abstract class DeployTarget extends SystemTarget {
       scopeName: scope?.name,
       accessKey: this.reference,
       hasNetwork: () => this.hasNetwork,
+      stackName: this.stackName,
     };
   }
 

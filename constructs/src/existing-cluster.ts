@@ -1,5 +1,5 @@
 import { DeployTarget } from "./deploy-target";
-import type { Construct } from "./engine";
+import { type Construct, TerraformStack } from "./engine";
 import { generatedSecret } from "./passwords";
 import type { SharedBackup } from "./inherited-backup";
 import { backupUnits } from "./units";
@@ -19,9 +19,9 @@ export interface ExistingClusterProps {
    */
   readonly movedFrom?: string;
   /**
-   * The cluster has a `network`, and this program's services and jobs shall use it. Only then does
-   * its isolation restrict them.
-   * @default false
+   * This program's services and jobs use the cluster's network, whose isolation keeps them apart from
+   * other stacks. A cluster without a network needs `false`, and all containers then reach each other.
+   * @default true
    */
   readonly network?: boolean;
   /**
@@ -61,6 +61,7 @@ export class ExistingCluster extends DeployTarget {
   /** @throws Error if `seed` is too short */
   constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
     super(scope, id, props);
+    if (props.network !== false) this.stackName = TerraformStack.of(this).node.id;
     const backup =
       props.backup && inFull<SharedBackup>(`cluster '${this.name}'`, props.backup, backupUnits);
     this.ground = { ...this.#parts, backup };
@@ -72,6 +73,10 @@ export class ExistingCluster extends DeployTarget {
           `cluster '${this.name}': seed must have at least ${seedLeast} characters; 'openssl rand -hex 16' prints a good one`,
         ),
     );
+  }
+
+  get hasNetwork(): boolean {
+    return this.stackName !== undefined;
   }
 
   /**

@@ -120,7 +120,7 @@ export class Job extends Workload {
       ...this.commonConfig(config.accessKey),
       ...this.times(),
       ...optional(config),
-      ...given(config, "isolated"),
+      ...given(config, "isolated", "cloudMetadata"),
       ...(first !== undefined && { beforeUpdate: typeof first === "object" ? first.name : first }),
     };
     this.resource = new JobResource(this, "resource", readable(this.title, job));

@@ -282,6 +282,7 @@ describe("whatever Terraform knows only later", () => {
       gpus: 1,
       network: "host",
       isolated: false,
+      cloudMetadata: true,
       env: { A: "b" },
       ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp", public: true }],
       command: ["a", "b"],

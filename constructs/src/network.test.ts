@@ -21,12 +21,39 @@ it("puts services and jobs on the network, unless they choose another", () => {
   for (const name of ["legacy", "own"]) expect(find("service", name)["network"]).toBe("bridge");
 });
 
-it("lets another stack use the network only if it says so", () => {
-  const networkIn = (network: boolean): boolean =>
-    new ExistingCluster(new TerraformStack(new App(), "s"), "prod", { network }).addService("web", {
-      image,
-    }).isOnClusterNetwork;
-  expect([networkIn(false), networkIn(true)]).toEqual([false, true]);
+it("keeps another stack's services, jobs and systems apart, unless it opts out", () => {
+  const placesWith = (props: object): string[] => {
+    const stack = new TerraformStack(new App(), "blog");
+    const cluster = new ExistingCluster(stack, "prod", { seed: "s".repeat(16), ...props });
+    cluster.addService("web", { image });
+    cluster.addJob("report", { image });
+    cluster.addValkey("cache");
+    const { resource } = JSON.parse(Testing.synth(stack)) as {
+      resource: Record<string, Record<string, { network: string; stack?: string }>>;
+    };
+    const all = Object.values({ ...resource["covey_service"], ...resource["covey_job"] });
+    return [...new Set(all.map((one) => `${one.network} ${one.stack}`))].sort();
+  };
+  expect(placesWith({})).toEqual(["cluster blog", "host blog"]);
+  expect(placesWith({ network: false })).toEqual(["bridge undefined", "host undefined"]);
+});
+
+it("refuses a second scope on hosts that cannot keep it apart, and names the line that accepts it", () => {
+  const faultsOf = (scopes: string[], props: Partial<ClusterProps> = {}, host = Host.local()) => {
+    const cluster = new Cluster(new TerraformStack(new App(), "s"), "c", { voters: 1, ...props });
+    cluster.addNode("a", host);
+    for (const one of scopes) (one ? cluster.scope(one) : cluster).addService("web", { image });
+    return cluster.node.validate();
+  };
+  for (const scopes of [
+    ["prod", "staging"],
+    ["prod", ""],
+  ]) {
+    expect(faultsOf(scopes)).toEqual([expect.stringContaining("'network: false' on the cluster")]);
+    expect(faultsOf(scopes, { network: false })).toEqual([]);
+    expect(faultsOf(scopes, {}, Host.ssh("10.0.0.1"))).toEqual([]);
+  }
+  expect(faultsOf(["prod"])).toEqual([]);
 });
 
 it("changes no service or job of Covey's own systems", () => {

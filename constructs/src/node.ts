@@ -89,11 +89,12 @@ export interface Network {
    */
   readonly range?: string;
   /**
-   * `enforce`: inside the cluster, a task reaches only what it links to. `report` refuses nothing,
-   * and makes a standing problem of each connection that `enforce` would refuse.
-   * @default "off"
+   * `scopes`: inside the cluster, a task reaches its own scope, and what it links to. `enforce`: it
+   * reaches only what it links to. `report` refuses nothing, and makes a standing problem of each
+   * connection that these would refuse. `off`: it reaches everything.
+   * @default "scopes"
    */
-  readonly isolation?: "off" | "report" | "enforce";
+  readonly isolation?: "off" | "report" | "scopes" | "enforce";
 }
 
 export interface Logs {

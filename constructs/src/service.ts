@@ -278,7 +278,8 @@ export class Service extends Workload implements Linkable {
     const service = {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
-      ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
+      ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
+      ...given(config, "isolated", "cloudMetadata"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages", "scratch"),
       ...this.ofDomains(config),
       ...this.ofSystems(config),

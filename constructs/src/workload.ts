@@ -97,6 +97,12 @@ export interface WorkloadProps {
    */
   readonly isolated?: boolean | Late;
   /**
+   * Isolated containers may reach the metadata service of the node's cloud, and so use the machine's
+   * role, such as an instance profile of AWS.
+   * @default false
+   */
+  readonly cloudMetadata?: boolean | Late;
+  /**
    * Services by the host's name under which the containers reach them: with `{ redis: cache }`,
    * `redis:6379` leads to a healthy instance of `cache`. A service's name in place of the object
    * does not order the deploy, so such links may form cycles.
@@ -178,6 +184,8 @@ export interface InCluster {
   readonly accessKey: string;
   /** Whether the cluster has a network. That follows its nodes, which may be added later. */
   readonly hasNetwork?: () => boolean;
+  /** Isolation keeps it with the others of this stack. undefined: it is the cluster's own stack. */
+  readonly stackName?: string | undefined;
 }
 
 /** Attributes that the resources of services and jobs have in common. */
@@ -185,6 +193,7 @@ type Common = Pick<
   ServiceResourceConfig,
   | "name"
   | "scope"
+  | "stack"
   | "sharedWith"
   | "volumes"
   | "cluster"
@@ -244,6 +253,7 @@ export abstract class Workload extends Construct {
   /** undefined: the containers have chosen another network. */
   readonly #hasNetwork: InCluster["hasNetwork"];
   readonly #sharedWith: WorkloadProps["sharedWith"];
+  readonly #stackName: string | undefined;
 
   protected constructor(
     scope: Construct,
@@ -255,6 +265,7 @@ export abstract class Workload extends Construct {
     this.name = checkedName(kind, config.name);
     this.scopeName = config.scopeName;
     this.#sharedWith = config.sharedWith;
+    this.#stackName = config.stackName;
     this.title = `${kind} '${this.name}'`;
     this.image = imageOf(this, config.image);
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
@@ -288,7 +299,7 @@ export abstract class Workload extends Construct {
   protected commonConfig(accessKey: string): Common {
     return {
       name: this.name,
-      ...given({ scope: this.scopeName }, "scope"),
+      ...given({ scope: this.scopeName, stack: this.#stackName }, "scope", "stack"),
       ...sharingConfig(this.#sharedWith),
       cluster: accessKey,
       image: this.image,

@@ -1,5 +1,5 @@
 /**
- * Many apps on three hosts that enforce isolation: production and staging of Wagtail with PostgreSQL,
+ * Many apps on three hosts with default settings: production and staging of Wagtail with PostgreSQL,
  * Valkey and a worker, a blog from a second repository, and ten previews that come and go.
  */
 import { readFileSync } from "node:fs";
@@ -108,7 +108,7 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
     for (const stage of stages)
       expect((await answersOf(stage)).map(({ status }) => status)).toEqual(onAll(200));
     expectDone(await site.shop.terraform.plan());
-    expect(await covey("status")).toContain("isolation enforce");
+    expect(await covey("status")).toContain("isolation scopes");
   });
 
   it("a job goes from web through Valkey and the worker into PostgreSQL, in each stage apart", async () => {
@@ -258,8 +258,7 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
     const byName = ["prod-web", "prod-web.service.consul"].flatMap((address) =>
       tasks.map(({ ports }) => ({ address, port: ports[0]!.hostPort })),
     );
-    // Nothing of production links to its web, so a node shows that these ports are open.
-    await expectReach(lab.host("h1"), byAddress, "open");
+    await expectReach("prod-worker", byAddress, "open");
     for (const from of ["staging-web", "staging-worker"])
       await expectReach(from, [...byAddress, ...byName], "refused");
     await waitToPass("the standing problem", patience, async () =>

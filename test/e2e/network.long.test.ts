@@ -108,7 +108,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         await Promise.all([site.taskOn("h2", "legacy"), site.taskOn("h1", "hosted")]),
       ).toMatchObject(kept.map(({ id }) => ({ id })));
       expect(await site.covey("status")).toMatch(
-        /10\.216\.0\.0\/14, isolation off; this node has 10\.216\./,
+        /10\.216\.0\.0\/14, isolation scopes; this node has 10\.216\./,
       );
       expect((await site.project.plan()).code).toBe(0);
     });

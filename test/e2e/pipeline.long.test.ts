@@ -166,7 +166,10 @@ describeWith("docker", dockerProbe, "the guides", () => {
       }
       storage = await bucket.start();
       shop = await newProject("shop");
-      write(shop, "main.ts", blockOf("ci.md", "S3Backend"));
+      // The guide names this prop for a cluster on `Host.local`.
+      const local = 'ExistingCluster(stack, "acme", { network: false })';
+      const program = blockOf("ci.md", "S3Backend");
+      write(shop, "main.ts", program.replace('ExistingCluster(stack, "acme")', local));
       await shop.runs("npm", "ci");
       await shop.runs("npx", "tsc", "--noEmit");
     });

@@ -23,6 +23,8 @@ export {
   wireguardOwner,
 } from "../model/node/wireguard";
 export { clusterNetwork, isolations, networkRange } from "../model/node/cluster-network";
+export { defaultIsolation, refusesPackets } from "../model/node/cluster-network";
+export { scopeKeyOf } from "../model/node/scope-table";
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
 export { type Claim, claimsOf, clashes, domainProblems, type DomainView } from "./domain";

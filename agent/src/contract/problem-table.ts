@@ -53,7 +53,7 @@ function selfTest(meaning: string): ProblemRow<never> {
 
 const notLinked: ProblemRow<never> = {
   meaning:
-    'Its tasks connect to something in the cluster without a link. Isolation `"enforce"` refuses that.',
+    "Its tasks connect to something without a link, which the cluster's isolation refuses or reports.",
   remedy: `Add the line that the message names. If you correct the client instead, the problem ends after ${refusalMinutes} minutes.`,
   page: "guides/network",
   alert: { ofLostNode: "never" },

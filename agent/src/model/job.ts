@@ -75,6 +75,7 @@ export const jobFields = {
     says: "The job's name: 1 to 63 of a-z, 0-9 and '-'.",
   }),
   scope: serviceFields.scope,
+  stack: serviceFields.stack,
   sharedWith: serviceFields.sharedWith,
   ...container,
   ports: list({ ...serviceFields.ports, says: "Ports that the container publishes." }),

@@ -170,6 +170,14 @@ export const serviceFields = {
     pattern: servicePattern,
     says: "The stage, app or preview that it belongs to. The command line and the console filter by it.",
   }),
+  stack: text({
+    inPlace: true,
+    optional: true,
+    since: "0.6.0",
+    min: 1,
+    max: 255,
+    says: "The name of its stack, if another stack has the cluster. Without `scope`, isolation keeps it with the others of this name.",
+  }),
   sharedWith: list({
     inPlace: true,
     optional: true,

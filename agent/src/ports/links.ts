@@ -1,4 +1,5 @@
 import type { LinkPort } from "../model/link-ports";
+import type { ScopeTable } from "../model/node/scope-table";
 
 /** An entry of the catalog whose own check passes. */
 export interface LinkInstance {
@@ -19,3 +20,6 @@ export type WatchInstances = (
   service: string,
   listener: (instances: readonly LinkInstance[]) => void,
 ) => () => void;
+
+/** Calls back later with the node's table, and after each change. Returns the function that ends the watch. */
+export type WatchScopes = (listener: (table: ScopeTable) => void) => () => void;

@@ -2,6 +2,7 @@ import { aService } from "./a-service";
 
 it.each([
   ["enforce", "bridge", true],
+  ["scopes", "bridge", true],
   ["report", "bridge", true],
   ["enforce", "cluster", false],
   ["enforce", "host", false],
@@ -26,6 +27,24 @@ it("asks for the cluster's isolation once for all new services of a plan", async
   try {
     for (const name of ["a", "b", "c"]) await terraform.plan({ ...config, name });
     expect(cluster.requests.filter((one) => one === "GET /v1/status")).toHaveLength(1);
+  } finally {
+    await cluster.close();
+  }
+});
+
+it.each([
+  [undefined, "blog", true],
+  [{ isolation: "off", isEnding: true }, "blog", true],
+  [{ isolation: "scopes" }, "blog", false],
+  [undefined, null, false],
+])("with the network %j, a service of the stack %s is refused: %s", async (...row) => {
+  const [network, stack, isRefused] = row;
+  const { cluster, config, terraform } = await aService();
+  cluster.status = { network };
+  try {
+    const { diagnostics } = await terraform.plan({ ...config, stack });
+    const said = diagnostics.map(({ detail }) => detail).join();
+    expect(said.includes("set 'network: false' on this program's ExistingCluster")).toBe(isRefused);
   } finally {
     await cluster.close();
   }

@@ -3,11 +3,7 @@ import { App, TerraformStack } from "cdktf";
 import { hosts, https } from "./servers";
 
 const app = new App();
-const cluster = new Cluster(new TerraformStack(app, "acme"), "acme", {
-  voters: 3,
-  backup: false,
-  network: { isolation: "enforce" },
-});
+const cluster = new Cluster(new TerraformStack(app, "acme"), "acme", { voters: 3, backup: false });
 cluster.addNodes("node", hosts);
 cluster.addLoadBalancer("front", { https });
 const db = cluster.addPostgres("db", { members: 1 });

@@ -47,8 +47,8 @@ describe("a connection without a link", () => {
   const node = {
     name: "n2",
     address: "10.0.0.2",
-    offers: (port: number) => port > 31_000,
-    tasks: () => [db],
+    offered: [{ begin: 31_001, end: 32_000 }],
+    tasks: [db],
   };
   const messages = (
     attempt: Partial<RefusedLink>,
@@ -68,6 +68,7 @@ describe("a connection without a link", () => {
       ],
       {
         nodes: [at],
+        scopeOf: (owner) => (owner === "jobs/preview" ? "pr-1" : "prod"),
         clientOf: () => ({ network: "cluster", ...client }),
       },
     ).map(({ kind, name, role, message }) => `${kind} ${name} in ${role}: ${message}`);
@@ -76,7 +77,17 @@ describe("a connection without a link", () => {
     expect(messages({})).toEqual([
       `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. If they are meant, change the props of 'report': add '"shop-db": "shop-db"' to links`,
     ]);
-    expect(messages({ isolation: "report" }).join()).toContain("would be refused");
+  });
+
+  it.each<[Partial<RefusedLink>, string]>([
+    [{}, 'isolation "enforce"'],
+    [{ port: 25 }, 'isolation "enforce"'],
+    [{ client: "jobs/preview" }, "the default isolation"],
+    [{ port: 8500 }, "the default isolation"],
+    [{ target: "169.254.169.254", port: 80 }, "the default isolation"],
+  ])("is reported with the mode that would refuse it: %j", (attempt, mode) => {
+    const said = messages({ ...attempt, isolation: "report" }).join();
+    expect(said).toContain(`would be refused with ${mode}`);
   });
 
   it.each<[string, Partial<RefusedLink>, string, Partial<Client>]>([
@@ -92,7 +103,14 @@ describe("a connection without a link", () => {
       '"shop-db--primary": "shop-db--primary"',
       { links: { db: "shop-db--primary" } },
     ],
-    ["Consul", { port: 8500 }, "consulToken: true", { consulToken: true }],
+    ["Consul", { port: 8500, client: "services/a" }, "consulToken: true", { consulToken: true }],
+    ["Consul by a job", { port: 8500 }, "isolated: false", { isolated: false }],
+    [
+      "a cloud's metadata",
+      { target: "169.254.169.254", port: 80 },
+      "cloudMetadata: true",
+      { cloudMetadata: true },
+    ],
     ["a program of the machine", { port: 25 }, "25/tcp of node 'n2'", { isolated: false }],
   ])("to %s ends when the client follows the advice", (_, attempt, advice, mended) => {
     expect(messages(attempt).join()).toContain(advice);
@@ -102,7 +120,7 @@ describe("a connection without a link", () => {
   it("advises a database's roles, and never a host name that the client has", () => {
     const check = { ...benchHealth, kind: "command" } as const;
     const dnsNames = ["primary", "replica"].map((name) => ({ name, check }));
-    const tasks = () => [{ ...db, spec: { ...db.spec, dnsNames } }];
+    const tasks = [{ ...db, spec: { ...db.spec, dnsNames } }];
     const lines = (client: Partial<Client>, at = node) =>
       messages({}, client, at)
         .join()

@@ -1,4 +1,4 @@
-/** The master's part of the cluster network: it gives out the subnets, and explains the isolation. */
+/** The master's part of the cluster network: it gives out the subnets, tells the scopes, and explains the isolation. */
 import type { RaisedProblem } from "../../contract/index";
 import type { ClusterNetworkView, NotIsolatedView } from "../../contract/network";
 import { serve } from "../../contract/route";
@@ -7,10 +7,11 @@ import { grouped } from "../../model/groups";
 import type { JobSpec } from "../../model/job";
 import { networkRange, type SubnetClaim } from "../../model/node/cluster-network";
 import type { NodeInfo } from "../../model/node/node-info";
+import type { ScopeAnswer, ScopeQuestion } from "../../model/node/scope-table";
+import { mainScope, scopeKeyOf } from "../../model/node/scope-table";
 import { isRecord } from "../../model/option-readers";
 import { everyRole } from "../../model/principal";
 import { Semaphore } from "../../model/semaphore";
-import { holdsPort } from "../../model/sharing/resources";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { workloadOf } from "../../model/task/task-labels";
 import { isIsolated } from "../../model/task/task-network";
@@ -18,7 +19,9 @@ import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
 import { differingNodeProblems } from "./differing-nodes";
-import { type NodeTasks, notLinkedProblems } from "./not-linked";
+import { notLinkedProblems } from "./not-linked";
+import { ScopeNews } from "./scope-news";
+import type { ScopedNode } from "./scope-tables";
 import { afterClaim, type Subnets } from "./subnets";
 
 interface NetworkCommands {
@@ -27,6 +30,8 @@ interface NetworkCommands {
    * @param announced the subnets that the master's own node has heard of
    */
   claim(node: string, claim: SubnetClaim, announced: Subnets["held"]): Promise<string>;
+  /** Resolves when the node's table differs from the one that it has, or after a while. */
+  scopes(node: string, question: ScopeQuestion): Promise<ScopeAnswer>;
   view(): ClusterNetworkView;
   problems(): RaisedProblem[];
 }
@@ -35,6 +40,7 @@ export const networkFramework: BuiltInFramework<NetworkCommands> = {
   name: "network",
   rules: {
     claim: { right: "operate", role: everyRole, doing: () => "give a subnet to a node" },
+    scopes: { right: "operate", role: everyRole, doing: () => "read a node's table of scopes" },
     view: { right: "read", role: everyRole, doing: () => "see the cluster network" },
     problems: {
       right: "read",
@@ -61,21 +67,50 @@ function readSubnets(value: unknown): Subnets {
 export class NetworkFramework implements Framework<NetworkCommands> {
   readonly commands: NetworkCommands = {
     claim: (...given) => this.claims.run(() => this.claim(...given)),
+    scopes: (...asked) => this.news.answer(...asked),
     view: () => ({ subnets: this.subnets().held, notIsolated: this.notIsolated() }),
     problems: () => [...differingNodeProblems(this.attachedNodes()), ...this.notLinked()],
   };
   private readonly stored = new StoredCollection(networkFramework.name, readSubnets);
   private readonly claims = new Semaphore(1);
+  private readonly news: ScopeNews;
 
   constructor(
     private readonly host: FrameworkHost,
     private readonly jobs: () => readonly JobSpec[],
   ) {
     this.stored.reportUnread(host, "the nodes report their subnets again within five minutes");
+    this.news = new ScopeNews(host, { declared: () => this.scopes(), nodes: () => this.nodes() });
   }
 
   desired(): SchedulerCall[] {
+    this.news.definitionsChanged();
     return [];
+  }
+
+  task(): void {
+    this.news.taskChanged();
+  }
+
+  /** A job's present definition comes first in its list, and so last here. */
+  private scopes(): Map<string, string> {
+    const services = Object.values(this.host.desired().services);
+    return new Map([
+      ...services.map((one) => [`services/${one.name}`, scopeKeyOf(one)] as const),
+      ...this.jobs()
+        .map((one) => [`jobs/${one.name}`, scopeKeyOf(one)] as const)
+        .reverse(),
+    ]);
+  }
+
+  private nodes(): ScopedNode[] {
+    const { master } = this.host;
+    return Object.values(this.host.desired().nodes).map(({ name, address }) => ({
+      name,
+      address: this.host.addressOf(name) ?? address,
+      offered: master?.infoOf(name)?.resources.ports ?? [],
+      tasks: master?.tasksOn(name).flatMap(({ id }) => master.task(id) ?? []) ?? [],
+    }));
   }
 
   private subnets(): Subnets {
@@ -129,18 +164,13 @@ export class NetworkFramework implements Framework<NetworkCommands> {
   }
 
   private notLinked(): RaisedProblem[] {
-    const { master } = this.host;
-    const { nodes, services } = this.host.desired();
+    const { services } = this.host.desired();
     const refused = this.attachedNodes().flatMap(({ refusedLinks = [] }) => refusedLinks);
-    if (!master || refused.length === 0) return [];
-    const tasksOf = ({ name, address }: { name: string; address: string }): NodeTasks => ({
-      name,
-      address: this.host.addressOf(name) ?? address,
-      offers: (port) => holdsPort(master.infoOf(name)?.resources.ports ?? [], port),
-      tasks: () => master.tasksOn(name).flatMap(({ id }) => master.task(id) ?? []),
-    });
+    if (refused.length === 0) return [];
+    const scopes = this.scopes();
     return notLinkedProblems(refused, {
-      nodes: Object.values(nodes).map(tasksOf),
+      nodes: this.nodes(),
+      scopeOf: (owner) => scopes.get(owner) ?? mainScope,
       clientOf: (framework, name) =>
         framework === "jobs" ? this.jobs().find((job) => job.name === name) : services[name],
     });

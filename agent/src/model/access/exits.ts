@@ -18,11 +18,13 @@ const priorities: readonly string[] = ["rtprio", "nice"];
 
 /** The container could reach its node's paths, devices or network, or the kernel beyond Docker's defaults. */
 export function exitToNode(
-  task: Pick<TaskSpec, "network" | "container" | "provision">,
+  task: Pick<TaskSpec, "network" | "container" | "provision" | "cloudMetadata">,
 ): string | undefined {
   const { network, container = {}, provision = {} } = task;
   return firstOf({
     'network "host"': network === "host",
+    // It tells the machine's keys and user data.
+    cloudMetadata: task.cloudMetadata,
     "container.volumes": container.volumes?.length,
     "container.devices": container.devices?.length,
     "container.capAdd": container.capAdd?.length,
@@ -57,7 +59,7 @@ export function exitFromScope(
 ): string | undefined {
   const { container = {}, provision = {}, ports = [] } = spec;
   return firstOf({
-    "containers that are not isolated, as they are without { network: true } on an ExistingCluster":
+    "containers that are not isolated":
       hasNetwork && !isIsolated(spec) && container.network !== "none",
     "ports with a hostPort": ports.some(({ hostPort }) => hostPort !== undefined),
     "ports that are public": ports.some((port) => port.public),

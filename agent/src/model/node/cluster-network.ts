@@ -11,8 +11,16 @@ export const clusterNetwork = {
   file: "network",
 } as const;
 
-export const isolations = ["off", "report", "enforce"] as const;
+/** From the weakest to the strictest. */
+export const isolations = ["off", "report", "scopes", "enforce"] as const;
 export type Isolation = (typeof isolations)[number];
+
+/** A plan writes it out. So a stored node without a mode has "off". */
+export const defaultIsolation = "scopes" satisfies Isolation;
+
+export function refusesPackets(isolation: string | null | undefined): boolean {
+  return isolation === "scopes" || isolation === "enforce";
+}
 
 /** The private networks (RFC 1918), and those for carriers (RFC 6598) and benchmarks (RFC 2544). */
 const unrouted = [

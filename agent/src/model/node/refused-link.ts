@@ -1,5 +1,3 @@
-import type { Isolation } from "./cluster-network";
-
 /**
  * A container has lately used a link with a port to which no healthy instance belonged. Or, with
  * `isolation`, it has connected to something to which it has no link.
@@ -14,8 +12,8 @@ export interface RefusedLink {
    * `isolation`, it is the client's `addressOwnerOf`.
    */
   readonly client?: string | undefined;
-  /** The node's mode. With `report`, the node has let the connection pass. */
-  readonly isolation?: Exclude<Isolation, "off"> | undefined;
+  /** With `report`, the node has let the connection pass. `enforce` stands for both modes that refuse. */
+  readonly isolation?: "report" | "enforce" | undefined;
 }
 
 /** A node reports a refusal for this long after the last attempt. */

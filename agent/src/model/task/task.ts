@@ -206,6 +206,14 @@ export const templateFields = {
     wire: 54,
     says: '`false`: the containers reach everything in the cluster, whatever its `isolation`. Only containers with the network `"cluster"` are ever isolated.',
   }),
+  cloudMetadata: flag({
+    optional: true,
+    unless: false,
+    wire: 56,
+    since: "0.6.0",
+    withoutIt: "that agent lets every task reach the metadata service",
+    says: "Isolated containers may reach the metadata service of the node's cloud, and so use the machine's role.",
+  }),
   links: map({
     optional: true,
     wire: 52,

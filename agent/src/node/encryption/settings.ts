@@ -127,7 +127,8 @@ chain incoming {
 
 /**
  * Packets of the cluster network use only the tunnel and the machine's own bridges. The node itself
- * masquerades those that leave for other networks, before they come here.
+ * masquerades those that leave for other networks, before they come here. Docker 29 would let the
+ * containers of its other bridges in (moby/moby, commit 1ad9599da7).
  */
 function rangeGuard(ranges: readonly string[]): string {
   if (ranges.length === 0) return "";
@@ -135,6 +136,7 @@ function rangeGuard(ranges: readonly string[]): string {
   return `${intervals("ranges", "ipv4_addr", ranges)}chain range_in {
   type filter hook ${hooks.in}; policy accept;
   ip saddr @ranges iifname != ${inside} counter drop
+  ip daddr @ranges iifname != ${inside} counter drop
 }
 chain range_out {
   type filter hook ${hooks.out}; policy accept;

@@ -11,7 +11,7 @@ import type { Log } from "../../ports/log";
 import type { HostOpenings } from "./host-openings";
 import { keepFacts, noFacts, readFacts } from "./kept-facts";
 import { type FirewallFacts, type FirewallTerms, rulesOf } from "./rules";
-import { taskPortsOf } from "./task-ports";
+import { taskPortsOf } from "../../model/node/task-ports";
 import { TrustedNodes } from "./trusted-nodes";
 
 /** How often the rules are compared with the kernel's, and absent voters are knocked at. */

@@ -3,7 +3,7 @@ import { ephemeral } from "../../model/node/chosen-ports";
 import { clusterNetwork } from "../../model/node/cluster-network";
 import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
 import { wireguard } from "../../model/node/wireguard";
-import type { TaskPorts } from "./task-ports";
+import type { TaskPorts } from "../../model/node/task-ports";
 
 /** The part of the rules that the node's configuration decides. */
 export interface FirewallTerms {

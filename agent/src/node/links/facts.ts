@@ -2,6 +2,7 @@ import { errorMessage } from "../../model/error-message";
 import type { LinkPort } from "../../model/link-ports";
 import { linksFile } from "../../model/node/firewall";
 import { isIpv4 } from "../../model/node/packet-rules";
+import type { ScopeTable } from "../../model/node/scope-table";
 import type { TaskSpec } from "../../model/task/task";
 import { addressOwnerOf, isIsolated } from "../../model/task/task-network";
 import type { Disk } from "../../ports/disk";
@@ -35,10 +36,13 @@ export interface PlacedTask {
   readonly isIsolated: boolean;
   readonly targets: readonly string[];
   readonly usesConsul: boolean;
+  readonly usesMetadata?: boolean | undefined;
 }
 
 export interface NetworkFacts extends NetworkPlace {
   readonly tasks: readonly PlacedTask[];
+  /** Only with the isolation "scopes". undefined: no master has told it yet. */
+  readonly scopes?: ScopeTable | undefined;
 }
 
 /** The rules depend on these facts and on the node's configuration. */
@@ -68,10 +72,10 @@ export function frontsOf({ ports }: TaskSpec): Front[] {
 }
 
 export function placedTaskOf(spec: TaskSpec): PlacedTask[] {
-  const { address, consulToken: usesConsul = false } = spec;
+  const { address, consulToken: usesConsul = false, cloudMetadata: usesMetadata } = spec;
   if (address === undefined) return [];
-  const owner = addressOwnerOf(spec);
-  return [{ address, owner, isIsolated: isIsolated(spec), targets: targetsOf(spec), usesConsul }];
+  const allowed = { targets: targetsOf(spec), usesConsul, usesMetadata };
+  return [{ address, owner: addressOwnerOf(spec), isIsolated: isIsolated(spec), ...allowed }];
 }
 
 /**

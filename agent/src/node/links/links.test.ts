@@ -3,13 +3,14 @@ import { silentLog } from "../../../test/fakes/silent-log";
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { linkAddress } from "../../model/link-address";
+import type { ScopeTable } from "../../model/node/scope-table";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Bridge, PacketTable } from "../../ports/firewall";
 import type { LinkInstance } from "../../ports/links";
 import type { NetworkPlace } from "../../ports/network";
 import { Links } from "./links";
 
-const place = { cluster: "prod", node: "n1", address: "10.0.0.1" };
+const place = { cluster: "prod", node: "n1", address: "10.0.0.1", metadata: ["192.0.2.254"] };
 
 /** A machine whose disk and kernel outlive its agents. */
 class Machine implements PacketTable {
@@ -22,6 +23,7 @@ class Machine implements PacketTable {
   rules: string | undefined;
   fault: string | undefined;
   network: NetworkPlace | undefined;
+  tellScopes: ((table: ScopeTable) => void) | undefined;
   calls = 0;
   looks = 0;
   agent = this.boot();
@@ -45,6 +47,10 @@ class Machine implements PacketTable {
         log: silentLog,
         table: this,
         watch,
+        watchScopes: (listener) => {
+          this.tellScopes = listener;
+          return () => (this.tellScopes = undefined);
+        },
         tasks,
         bridges,
         refused,
@@ -355,5 +361,58 @@ describe("on the cluster network", () => {
     [machine.network, machine.tasks] = [undefined, []];
     await machine.pass(5000);
     expect(machine.rules).toBeUndefined();
+  });
+});
+
+describe("with the isolation of scopes", () => {
+  const address = "10.216.0.3";
+  const web = { network: "cluster", address, labels: { "covey.service": "web" } } as const;
+  const isInScope = () => /set in_scope .*/.exec(machine.rules ?? "")?.[0].includes(address);
+  const tell = async (...owners: string[]) => {
+    machine.tellScopes?.({ kind: "one", owners });
+    await machine.pass(0);
+  };
+
+  beforeEach(() => {
+    const ranges = ["10.216.0.0/14"];
+    machine.network = { subnet: "10.216.0.0/22", ranges, nodes: [], isolation: "scopes" };
+  });
+
+  it("starts a task when the rules know its scope", async () => {
+    const outcome = await machine.launch(web);
+    await tell("services/other");
+    expect([outcome(), isInScope()]).toEqual(["waits", false]);
+    await tell("services/web");
+    expect([outcome(), isInScope()]).toEqual(["starts", true]);
+  });
+
+  it("starts a task that the table lacks with its links alone, and none without a table", async () => {
+    const first = await machine.launch(web);
+    await machine.pass(5000);
+    expect(first()).toContain("the master has not told the node");
+    await tell();
+    const second = await machine.launch(web);
+    await machine.pass(5000);
+    expect([second(), isInScope()]).toEqual(["starts", false]);
+  });
+
+  it("leaves running tasks as they were until a master tells the first table", async () => {
+    machine.network = { ...machine.network!, isolation: "off" };
+    const outcome = await machine.launch(web);
+    expect([outcome(), machine.tellScopes]).toEqual(["starts", undefined]);
+    machine.network = { ...machine.network, isolation: "scopes" };
+    await machine.restart();
+    expect(isInScope()).toBe(true);
+  });
+
+  it("keeps the last table for a new agent without a master", async () => {
+    await machine.launch(web);
+    await tell("services/other");
+    const { rules } = machine;
+    machine.rules = undefined;
+    await machine.restart();
+    expect([machine.rules, isInScope()]).toEqual([rules, false]);
+    await machine.agent.stop({ leave: false });
+    expect(machine.tellScopes).toBeUndefined();
   });
 });

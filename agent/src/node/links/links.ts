@@ -6,18 +6,20 @@ import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Disk } from "../../ports/disk";
 import type { Bridge, PacketTable, TaskFirewall } from "../../ports/firewall";
-import type { WatchInstances } from "../../ports/links";
+import type { WatchInstances, WatchScopes } from "../../ports/links";
 import type { Log } from "../../ports/log";
 import type { NetworkPlace } from "../../ports/network";
 import { type Attempt, readListing } from "./attempts";
 import type { LinkFacts, LinkTarget } from "./facts";
 import { frontsOf, hasInstances, isEmpty, keepFacts, noFacts, readFacts } from "./facts";
 import { placedTaskOf, targetOf, targetsOf } from "./facts";
+import { KnownScopes } from "./known-scopes";
+import type { NodeServers } from "./network-rules";
 import { type LinkPlace, rulesOf } from "./rules";
 
 /** How often the rules are compared with the kernel's and with the node's tasks. */
 const checkEveryMs = 5000;
-/** A task's start waits this long for the first news of a target. Then it starts without. */
+/** A task's start waits this long for the first news of a target or of its scope. Then it starts without. */
 const catalogPatienceMs = 5000;
 
 export interface LinksWorld {
@@ -26,6 +28,7 @@ export interface LinksWorld {
   readonly log: Log;
   readonly table: PacketTable;
   readonly watch: WatchInstances;
+  readonly watchScopes: WatchScopes;
   /** Called with the connections that the rules of these facts have lately refused. */
   readonly refused: (attempts: readonly Attempt[], facts: LinkFacts) => void;
   readonly bridges: () => Promise<readonly Bridge[]>;
@@ -52,6 +55,7 @@ export class Links implements TaskFirewall {
   /** The facts on the disk. undefined: the node has no table. */
   private facts: LinkFacts | undefined;
   private readonly targets = new Map<string, Target>();
+  private readonly scopes: KnownScopes;
   private bridges: readonly string[];
   /** The rules in the kernel, and its listing of them. undefined: they must be set. */
   private set: { readonly rules: string; readonly listed: Promise<string | undefined> } | undefined;
@@ -62,10 +66,13 @@ export class Links implements TaskFirewall {
 
   constructor(
     private readonly world: LinksWorld,
-    private readonly place: LinkPlace,
+    private readonly place: LinkPlace & NodeServers,
   ) {
     this.facts = readFacts(world);
     this.bridges = this.facts?.bridges ?? [];
+    this.scopes = new KnownScopes(world.watchScopes, this.facts?.network?.scopes, () => {
+      void this.update();
+    });
   }
 
   /** Goes on with the last agent's rules, which a reboot has removed from the kernel. */
@@ -78,6 +85,7 @@ export class Links implements TaskFirewall {
     this.stopped = true;
     this.timer?.cancel();
     this.follow([]);
+    this.scopes.follow(undefined);
     // `update` only waits here, for a run that may still set rules.
     if (leave) await this.update().then(() => this.remove());
   }
@@ -91,10 +99,17 @@ export class Links implements TaskFirewall {
     await this.update();
     const heard = names.map((name) => this.targets.get(name)?.heard ?? Promise.resolve());
     if (this.fault === undefined)
-      await withinMs(this.world.clock, catalogPatienceMs, Promise.all(heard));
+      await this.scopes.whileWaiting(spec, (told) =>
+        withinMs(this.world.clock, catalogPatienceMs, Promise.all([...heard, told])),
+      );
     await this.update();
-    const fault = this.fault ?? names.map((name) => this.clashOf(name)).find(Boolean);
+    const fault = this.obstacleTo(spec);
     if (fault !== undefined) throw new ContainerError("refused", fault);
+  }
+
+  private obstacleTo(spec: TaskSpec): string | undefined {
+    const clashes = targetsOf(spec).map((name) => this.clashOf(name));
+    return this.fault ?? this.scopes.obstacleTo(spec) ?? clashes.find(Boolean);
   }
 
   /** The cluster network has changed, or the tasks on it. */
@@ -196,7 +211,7 @@ export class Links implements TaskFirewall {
   private networkNow(live: readonly TaskSpec[] | undefined, kept: LinkFacts): LinkFacts["network"] {
     const place = this.world.network?.();
     const tasks = live?.flatMap(placedTaskOf) ?? kept.network?.tasks;
-    if (place && tasks) return { ...place, tasks };
+    if (place && tasks) return { ...place, tasks, scopes: this.scopes.follow(place.isolation) };
     // If the network's file is lost, its tasks stay isolated until the master names the subnet.
     return tasks?.length ? kept.network : undefined;
   }

@@ -1,12 +1,16 @@
 /** The part of the table of links that only a node with a subnet of the cluster network has. */
 import { linkRange } from "../../model/link-address";
-import { clusterNetwork } from "../../model/node/cluster-network";
+import { clusterNetwork, refusesPackets } from "../../model/node/cluster-network";
 import { chain, intervals, refusing, set } from "../../model/node/packet-rules";
+import { withoutEdges } from "../../model/node/scope-table";
 import { notingAttempts } from "./attempts";
-import type { LinkTarget, NetworkFacts } from "./facts";
+import type { LinkTarget, NetworkFacts, PlacedTask } from "./facts";
+import { type ScopeRules, scopeRules } from "./scope-rules";
 
 /** The servers on nodes that an isolated task may need. */
 export interface NodeServers {
+  /** The blocks of addresses at which a cloud's metadata service may answer. */
+  readonly metadata: readonly string[];
   /** The name server of containers. Those on the machine itself are always allowed. */
   readonly dns?: string | undefined;
   /** The port of Consul's API. */
@@ -22,6 +26,8 @@ const bridge = `"${clusterNetwork.bridge}"`;
 const ofPorts = "meta l4proto { tcp, udp } th dport";
 /** After the firewall, and before any DNAT. The reset of a rewritten packet would not reach its client. */
 const beforeDnat = -106;
+const toNodes = ["ip daddr @nodes", "fib daddr type local"];
+const onlyLinks: ScopeRules = { definitions: "", first: [], atNode: ["goto not_linked"] };
 
 export function networkSets({ ranges, tasks }: NetworkFacts): string {
   const addresses = tasks.map(({ address }) => address);
@@ -62,36 +68,32 @@ export const invalidRules = ["iifname", "oifname"].map(
  * rules do not know counts as isolated, and has no links.
  */
 export function isolationRules(
-  { isolation, tasks, nodes }: NetworkFacts,
+  facts: NetworkFacts,
   targets: readonly LinkedTarget[],
-  { dns, consulPort }: NodeServers,
+  servers: NodeServers & { readonly address: string },
 ): string {
+  const { isolation, tasks, nodes, scopes = withoutEdges } = facts;
   if (isolation === "off") return "";
-  const addressesOf = (some: typeof tasks): string[] => some.map(({ address }) => address);
   const isolated = tasks.filter(({ isIsolated }) => isIsolated);
   const clientsOf = ({ name }: LinkTarget) => isolated.filter((one) => one.targets.includes(name));
+  const refuses = refusesPackets(isolation);
   // A report must also name a pool's old connections, which would fail when they are opened again.
-  const judged = isolation === "enforce" ? "ct state new" : "ct direction original";
-  const enforced = (rules: readonly string[]) => (isolation === "enforce" ? rules : []);
+  const judged = refuses ? "ct state new" : "ct direction original";
+  const own = isolation === "scopes" ? scopeRules(scopes, isolated, servers.address) : onlyLinks;
   return [
     set("nodes", "ipv4_addr", nodes),
     set("not_isolated", "ipv4_addr", addressesOf(tasks.filter((one) => !one.isIsolated))),
     set("consul_clients", "ipv4_addr", addressesOf(isolated.filter((one) => one.usesConsul))),
-    chain("not_linked", [...notingAttempts(""), ...enforced(refusing(""))]),
-    chain("to_node", [
-      `${ofPorts} { 80, 443 } accept`,
-      `fib daddr type local ${ofPorts} 53 accept`,
-      ...(dns === undefined ? [] : [`ip daddr ${dns} ${ofPorts} 53 accept`]),
-      ...(consulPort === undefined
-        ? []
-        : [`ip saddr @consul_clients tcp dport ${consulPort} accept`]),
-      "goto not_linked",
-    ]),
+    set("metadata_clients", "ipv4_addr", addressesOf(isolated.filter((one) => one.usesMetadata))),
+    chain("not_linked", [...notingAttempts(""), ...(refuses ? refusing("") : [])]),
+    own.definitions,
+    chain("to_node", [...commonPorts(servers), ...own.atNode]),
     chain("isolated", [
       ...targets.flatMap((target) => linkedRules(target, addressesOf(clientsOf(target)))),
-      ...enforced(["fib daddr type { broadcast, multicast } drop"]),
-      "ip daddr @nodes goto to_node",
-      "fib daddr type local goto to_node",
+      ...onRequestRules(servers),
+      ...own.first,
+      ...(refuses ? ["fib daddr type { broadcast, multicast } drop"] : []),
+      ...toNodes.map((match) => `${match} goto to_node`),
       "ip daddr @ranges goto not_linked",
       `ip daddr ${linkRange} goto not_linked`,
     ]),
@@ -100,6 +102,31 @@ export function isolationRules(
       `iifname ${bridge} ${judged} ip saddr != @not_isolated goto isolated`,
     ]),
   ].join("");
+}
+
+function addressesOf(tasks: readonly PlacedTask[]): string[] {
+  return tasks.map(({ address }) => address);
+}
+
+/** Every task reaches the load balancers and its name server. */
+function commonPorts({ dns, consulPort }: NodeServers): string[] {
+  return [
+    `${ofPorts} { 80, 443 } accept`,
+    `fib daddr type local ${ofPorts} 53 accept`,
+    ...(dns === undefined ? [] : [`ip daddr ${dns} ${ofPorts} 53 accept`]),
+    ...(consulPort === undefined ? [] : [`tcp dport ${consulPort} accept`]),
+  ];
+}
+
+/** A task reaches these only if it asks for them. Some clouds have their name server beside the metadata. */
+function onRequestRules({ consulPort, metadata }: NodeServers): string[] {
+  const toConsul = consulPort === undefined ? [] : toNodes;
+  return [
+    `ip daddr { ${metadata.join(", ")} } tcp dport != 53 ip saddr != @metadata_clients goto not_linked`,
+    ...toConsul.map(
+      (match) => `tcp dport ${consulPort} ${match} ip saddr != @consul_clients goto not_linked`,
+    ),
+  ];
 }
 
 /** Clients also find a target by its name in DNS, or are told its members' addresses. */

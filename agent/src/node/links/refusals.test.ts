@@ -110,6 +110,26 @@ describe("a connection without a link", () => {
     expect(reports.at(-1)).toEqual([{ ...common, target: "other" }]);
   });
 
+  it("ends when the target turns out to be in the client's scope", async () => {
+    const { clock, reports, refusals } = bench();
+    const knowing = (...addresses: string[]): LinkFacts => {
+      const own = { owners: [task.owner], addresses, ports: [], chosen: [] };
+      const scopes = {
+        kind: "several",
+        scopes: [own],
+        declared: [],
+        chosen: [],
+        open: [],
+      } as const;
+      return { ...noFacts, network: { ...factsWith([]).network!, isolation: "scopes", scopes } };
+    };
+    refusals.saw([attempt("10.216.4.3")], knowing());
+    await clock.advanceSettled(0);
+    refusals.saw([], knowing("10.216.4.3"));
+    await clock.advanceSettled(0);
+    expect(reports).toMatchObject([[{ isolation: "enforce" }], []]);
+  });
+
   it("ends when the client runs with other links", async () => {
     const { clock, reports, refusals } = bench();
     const facts = factsWith([]);

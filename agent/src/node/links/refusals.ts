@@ -1,11 +1,13 @@
 import { linkAddress } from "../../model/link-address";
+import { refusesPackets } from "../../model/node/cluster-network";
 import { type RefusedLink, refusalMinutes } from "../../model/node/refused-link";
+import type { ScopeTable } from "../../model/node/scope-table";
 import { sharedRuns } from "../../model/shared-runs";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Attempt } from "./attempts";
-import { type LinkFacts, targetsOf } from "./facts";
+import { type LinkFacts, type NetworkFacts, targetsOf } from "./facts";
 import type { LinkPlace } from "./rules";
 
 /** A port scan fills neither the memory nor the message to the master. */
@@ -121,7 +123,18 @@ function unlinkedClient(
   if (!network || network.isolation === "off") return undefined;
   const task = network.tasks.find(({ address }) => address === from);
   if (!task?.isIsolated || task.targets.includes(target ?? "")) return undefined;
-  return { client: task.owner, isolation: network.isolation };
+  return { client: task.owner, isolation: reported(network) };
+}
+
+function reported({ isolation }: NetworkFacts): RefusedLink["isolation"] {
+  return refusesPackets(isolation) ? "enforce" : isolation === "report" ? isolation : undefined;
+}
+
+function isInOwnScope({ target, port, client = "" }: RefusedLink, table?: ScopeTable): boolean {
+  const own = table?.kind === "several" && table.scopes.find((one) => one.owners.includes(client));
+  if (!own) return false;
+  const hasPort = own.ports.some((one) => one.address === target && one.ports.includes(port));
+  return hasPort || own.addresses.includes(target);
 }
 
 /** DNS may name a new instance a moment before the rules allow it. */
@@ -131,7 +144,8 @@ function isMended(link: RefusedLink, { targets, network }: LinkFacts): boolean {
     const backends = targets.find(({ name }) => name === target)?.backends ?? [];
     return backends.some((one) => one.protocol === protocol && one.containerPort === port);
   }
-  if (isolation !== network?.isolation) return true;
+  if (!network || isolation !== reported(network)) return true;
+  if (isInOwnScope(link, network.scopes)) return true;
   const linked = network.tasks.flatMap((task) => (task.owner === client ? task.targets : []));
   return targets
     .filter(({ name }) => linked.includes(name))

@@ -9,7 +9,7 @@ import { hasInstances, type LinkFacts, type LinkTarget, type NetworkFacts } from
 import { invalidRules, isolationRules, networkSets, type NodeServers } from "./network-rules";
 import { sourceRules, unusedRules } from "./network-rules";
 
-export interface LinkPlace extends NodeServers {
+export interface LinkPlace {
   readonly cluster: string;
   readonly node: string;
   /** The node's IPv4 address. */
@@ -39,7 +39,7 @@ const masquerading = { withDocker: 100, beforeDocker: 99 };
  * - A packet that still has a link's address after them has no backend. It is refused at once, and
  *   never leaves the machine.
  */
-export function rulesOf(place: LinkPlace, given: LinkFacts): string {
+export function rulesOf(place: LinkPlace & NodeServers, given: LinkFacts): string {
   const facts = withSelfTest(given);
   const { network } = facts;
   const targets = facts.targets.map((one) => ({
@@ -106,7 +106,7 @@ function linkRoutes(target: LinkTarget, link: string, network: NetworkFacts | un
   return target.isMixed ? [...declared.values(), ...direct] : [...direct, ...declared.values()];
 }
 
-/** Docker keeps its other bridges apart from the subnet, so their containers use only declared ports. */
+/** The containers of Docker's other bridges may not reach the range, so they use only declared ports. */
 function routeForAllPorts(
   { addresses = [] }: LinkTarget,
   link: string,

@@ -3,24 +3,20 @@ import { grouped } from "../../model/groups";
 import { type RouteAnswer, routeNames, type RouteQuestion } from "../../model/routes";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import { workloadOf } from "../../model/task/task-labels";
+import { askMaster, type MasterQuestions } from "../../ports/ask-master";
 import type { OpenBalancerLine } from "../../ports/balancer";
-import { type Clock, sleep, withinMs } from "../../ports/clock";
+import { sleep, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import { InstanceRoutes } from "./instance-routes";
 import type { Wanted } from "./steps";
 
 const askAgainMs = 250;
-const masterAgainMs = 500;
 /** An instance that hangs must not keep the news from its successor. */
 const applyWithinMs = 2000;
 
-export interface RoutesWorld {
-  readonly clock: Clock;
+export interface RoutesWorld extends MasterQuestions<RouteQuestion, RouteAnswer> {
   readonly log: Log;
   readonly open: OpenBalancerLine;
-  /** The master's node. Throws if none is known. */
-  readonly master: () => string;
-  readonly ask: (master: string, question: RouteQuestion) => Promise<RouteAnswer>;
   /** undefined: the node has not found its containers yet. */
   readonly tasks: () => readonly TaskRecord[] | undefined;
 }
@@ -103,26 +99,12 @@ class Follower {
 
   private async hear(): Promise<void> {
     const before = this.known;
-    const { digest, table, pems } = await this.askMaster();
+    const { digest, table, pems } = await askMaster(this.world, this.question());
     if (!table) return;
     const kept = Object.values(table.certificates).map((id) => [id, pems[id] ?? before?.pems[id]]);
     this.known = { digest, table, pems: Object.fromEntries(kept) as Wanted["pems"] };
     const updates = [...this.instances.values()].map((instance) => instance.update());
     await withinMs(this.world.clock, applyWithinMs, Promise.all(updates));
-  }
-
-  /** A master whose machine has died does not end the question, so a change of master must. */
-  private async askMaster(): Promise<RouteAnswer> {
-    const { clock, master, ask } = this.world;
-    const asked = master();
-    const answer = ask(asked, this.question());
-    const state = { isOpen: true };
-    const ended = answer.finally(() => (state.isOpen = false));
-    for (;;) {
-      await withinMs(clock, masterAgainMs, ended);
-      if (!state.isOpen) return ended;
-      if (master() !== asked) throw new Error("the cluster has another master");
-    }
   }
 
   private question(): RouteQuestion {

@@ -216,7 +216,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
           hostPort,
         } as const;
         const targets = [{ name: selfTestTarget.onBridge, backends: [backend] }];
-        return table.replace(rulesOf(this.config, { ...noFacts, targets }));
+        return table.replace(rulesOf({ ...this.config, metadata: [] }, { ...noFacts, targets }));
       },
       removeLink: () => table.remove().catch(() => undefined),
       settings: async () => {

@@ -43,6 +43,7 @@ const own = (name: string) => `covey.invalid/${name}@sha256:${"0".repeat(64)}`;
 /** Each needs the right `escape`. */
 const toNode: Rows = {
   network: ["services", { network: "host" }],
+  cloudMetadata: ["jobs", { cloudMetadata: true }],
   "container.volumes": [
     "jobs",
     ...(["/", "docker-volume"].map((source) =>
@@ -137,7 +138,7 @@ const naming: Rows = {
 
 /** They act within the thing's own containers and data, or count for the quota. */
 const inside =
-  `name sharedWith instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
+  `name stack sharedWith instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
   killGraceMs containerLabels dnsNames mayStop beforeStop problems loadCommand consulToken constraints tags exclusive
   scratch nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
   schedule timeZone retries retryDelayMs timeoutMs startWithinMs missed missedWithinMs mayRepeat parallel keep

@@ -25,6 +25,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly beforeUpdate?: string;
   /**
+  * Isolated containers may reach the metadata service of the node's cloud, and so use the machine's role.
+  */
+  readonly cloudMetadata?: boolean | cdktf.IResolvable;
+  /**
   * The cluster's `access_key`.
   */
   readonly cluster: string;
@@ -172,6 +176,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
   */
   readonly sharedWith?: string[];
+  /**
+  * The name of its stack, if another stack has the cluster. Without `scope`, isolation keeps it with the others of this name.
+  */
+  readonly stack?: string;
   /**
   * A run that waits this long for a node or a volume, while none of its containers runs, has failed. Default: 24 hours, or until the schedule's next time if that would be skipped or would replace the run, but 30 seconds at least.
   */
@@ -3643,6 +3651,7 @@ export class Job extends cdktf.TerraformResource {
     this._artifacts.internalValue = config.artifacts;
     this._backsUp = config.backsUp;
     this._beforeUpdate = config.beforeUpdate;
+    this._cloudMetadata = config.cloudMetadata;
     this._cluster = config.cluster;
     this._command = config.command;
     this._constraints.internalValue = config.constraints;
@@ -3680,6 +3689,7 @@ export class Job extends cdktf.TerraformResource {
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
     this._sharedWith = config.sharedWith;
+    this._stack = config.stack;
     this._startWithinMs = config.startWithinMs;
     this._timeZone = config.timeZone;
     this._timeoutMs = config.timeoutMs;
@@ -3754,6 +3764,22 @@ export class Job extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get beforeUpdateInput() {
     return this._beforeUpdate;
+  }
+
+  // cloud_metadata - computed: false, optional: true, required: false
+  private _cloudMetadata?: boolean | cdktf.IResolvable;
+  public get cloudMetadata() {
+    return this.getBooleanAttribute('cloud_metadata');
+  }
+  public set cloudMetadata(value: boolean | cdktf.IResolvable) {
+    this._cloudMetadata = value;
+  }
+  public resetCloudMetadata() {
+    this._cloudMetadata = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get cloudMetadataInput() {
+    return this._cloudMetadata;
   }
 
   // cluster - computed: false, optional: false, required: true
@@ -4354,6 +4380,22 @@ export class Job extends cdktf.TerraformResource {
     return this._sharedWith;
   }
 
+  // stack - computed: false, optional: true, required: false
+  private _stack?: string;
+  public get stack() {
+    return this.getStringAttribute('stack');
+  }
+  public set stack(value: string) {
+    this._stack = value;
+  }
+  public resetStack() {
+    this._stack = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get stackInput() {
+    return this._stack;
+  }
+
   // start_within_ms - computed: false, optional: true, required: false
   private _startWithinMs?: number;
   public get startWithinMs() {
@@ -4460,6 +4502,7 @@ export class Job extends cdktf.TerraformResource {
       artifacts: cdktf.listMapper(jobArtifactsToTerraform, false)(this._artifacts.internalValue),
       backs_up: cdktf.listMapper(cdktf.stringToTerraform, false)(this._backsUp),
       before_update: cdktf.stringToTerraform(this._beforeUpdate),
+      cloud_metadata: cdktf.booleanToTerraform(this._cloudMetadata),
       cluster: cdktf.stringToTerraform(this._cluster),
       command: cdktf.listMapper(cdktf.stringToTerraform, false)(this._command),
       constraints: cdktf.listMapper(jobConstraintsToTerraform, false)(this._constraints.internalValue),
@@ -4497,6 +4540,7 @@ export class Job extends cdktf.TerraformResource {
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
+      stack: cdktf.stringToTerraform(this._stack),
       start_within_ms: cdktf.numberToTerraform(this._startWithinMs),
       time_zone: cdktf.stringToTerraform(this._timeZone),
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
@@ -4531,6 +4575,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      cloud_metadata: {
+        value: cdktf.booleanToHclTerraform(this._cloudMetadata),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       cluster: {
         value: cdktf.stringToHclTerraform(this._cluster),
@@ -4753,6 +4803,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "list",
         storageClassType: "stringList",
+      },
+      stack: {
+        value: cdktf.stringToHclTerraform(this._stack),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       start_within_ms: {
         value: cdktf.numberToHclTerraform(this._startWithinMs),

@@ -1716,7 +1716,7 @@ export class NodeLogsOutputReference extends cdktf.ComplexObject {
 }
 export interface NodeNetwork {
   /**
-  * `"enforce"`: a task on the network reaches only what it links to. `"report"` only names the connections that would be refused. Default: `"off"`.
+  * `"scopes"`: a task on the network reaches its own scope, and what it links to. `"enforce"`: it reaches only what it links to. `"report"` only names the connections that these would refuse. `"off"`: it reaches everything. Default: `"scopes"`.
   */
   readonly isolation?: string;
   /**

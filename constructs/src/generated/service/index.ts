@@ -29,6 +29,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly certificate?: ServiceCertificate;
   /**
+  * Isolated containers may reach the metadata service of the node's cloud, and so use the machine's role.
+  */
+  readonly cloudMetadata?: boolean | cdktf.IResolvable;
+  /**
   * The cluster's `access_key`.
   */
   readonly cluster: string;
@@ -232,6 +236,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * The scopes or stacks of other owners that may name it, as in a link or a mount. `pr-*` stands for all that begin so. Default: none.
   */
   readonly sharedWith?: string[];
+  /**
+  * The name of its stack, if another stack has the cluster. Without `scope`, isolation keeps it with the others of this name.
+  */
+  readonly stack?: string;
   /**
   * The system that the service is a part of. Plans check its renames and its removal by it. A change restarts nothing.
   */
@@ -7224,6 +7232,7 @@ export class Service extends cdktf.TerraformResource {
     this._beforeStop.internalValue = config.beforeStop;
     this._beforeUpdate = config.beforeUpdate;
     this._certificate.internalValue = config.certificate;
+    this._cloudMetadata = config.cloudMetadata;
     this._cluster = config.cluster;
     this._command = config.command;
     this._constraints.internalValue = config.constraints;
@@ -7275,6 +7284,7 @@ export class Service extends cdktf.TerraformResource {
     this._servesDomains.internalValue = config.servesDomains;
     this._sharedPorts = config.sharedPorts;
     this._sharedWith = config.sharedWith;
+    this._stack = config.stack;
     this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
@@ -7365,6 +7375,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get certificateInput() {
     return this._certificate.internalValue;
+  }
+
+  // cloud_metadata - computed: false, optional: true, required: false
+  private _cloudMetadata?: boolean | cdktf.IResolvable;
+  public get cloudMetadata() {
+    return this.getBooleanAttribute('cloud_metadata');
+  }
+  public set cloudMetadata(value: boolean | cdktf.IResolvable) {
+    this._cloudMetadata = value;
+  }
+  public resetCloudMetadata() {
+    this._cloudMetadata = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get cloudMetadataInput() {
+    return this._cloudMetadata;
   }
 
   // cluster - computed: false, optional: false, required: true
@@ -8189,6 +8215,22 @@ export class Service extends cdktf.TerraformResource {
     return this._sharedWith;
   }
 
+  // stack - computed: false, optional: true, required: false
+  private _stack?: string;
+  public get stack() {
+    return this.getStringAttribute('stack');
+  }
+  public set stack(value: string) {
+    this._stack = value;
+  }
+  public resetStack() {
+    this._stack = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get stackInput() {
+    return this._stack;
+  }
+
   // system - computed: false, optional: true, required: false
   private _system = new ServiceSystemOutputReference(this, "system");
   public get systemAttribute() {
@@ -8301,6 +8343,7 @@ export class Service extends cdktf.TerraformResource {
       before_stop: serviceBeforeStopToTerraform(this._beforeStop.internalValue),
       before_update: cdktf.stringToTerraform(this._beforeUpdate),
       certificate: serviceCertificateToTerraform(this._certificate.internalValue),
+      cloud_metadata: cdktf.booleanToTerraform(this._cloudMetadata),
       cluster: cdktf.stringToTerraform(this._cluster),
       command: cdktf.listMapper(cdktf.stringToTerraform, false)(this._command),
       constraints: cdktf.listMapper(serviceConstraintsToTerraform, false)(this._constraints.internalValue),
@@ -8352,6 +8395,7 @@ export class Service extends cdktf.TerraformResource {
       serves_domains: serviceServesDomainsToTerraform(this._servesDomains.internalValue),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
+      stack: cdktf.stringToTerraform(this._stack),
       system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
@@ -8392,6 +8436,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceCertificate",
+      },
+      cloud_metadata: {
+        value: cdktf.booleanToHclTerraform(this._cloudMetadata),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       cluster: {
         value: cdktf.stringToHclTerraform(this._cluster),
@@ -8698,6 +8748,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "list",
         storageClassType: "stringList",
+      },
+      stack: {
+        value: cdktf.stringToHclTerraform(this._stack),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       system: {
         value: serviceSystemToHclTerraform(this._system.internalValue),

@@ -6,6 +6,7 @@ import { accessOf, isSameCluster, withCluster } from "../cluster-client";
 import { plannedId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import type { ProviderData } from "../provider-data";
+import { refuseStackWithoutNetwork } from "../service/isolation";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import { afterJobBefore } from "./before-update";
@@ -70,9 +71,10 @@ export const jobResource = withProviderData<ProviderData>().resource({
     return takeBack(job, context, state, { deadline: deadlineIn(ms, context.signal) });
   },
 
-  modifyPlan: (context, request) => {
+  modifyPlan: async (context, request) => {
     const { diagnostics } = context;
     const { planned, prior } = request;
+    await refuseStackWithoutNetwork(context, planned);
     if (!isSameSchedule(planned, prior)) {
       warnOfReadings(diagnostics, planned);
       warnIfOver(diagnostics, planned);

@@ -11,7 +11,7 @@ import type { Connection } from "../../connection";
 import { type Caller, callersOf } from "./traffic";
 import { allKnown } from "../known";
 import { isIpv4 } from "../validators";
-import { accessInState, clusterClient } from "./node-access";
+import { askAround } from "./ask-around";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 /** What runs counts, and not what the program declares: the nodes close before any service changes. */
@@ -42,7 +42,6 @@ interface Closing {
   readonly isHosted?: boolean;
 }
 
-const askWithinMs = 15_000;
 const shownMost = 8;
 const usualEphemeralPorts = [32_768, 60_999];
 const coveysPorts = {
@@ -75,12 +74,8 @@ export async function refuseClosingUsedPorts(
     );
 }
 
-async function runningOn(node: NodeModel): Promise<Running | undefined> {
-  const access = accessInState(node);
-  if (!access) return undefined;
-  const client = clusterClient(access, [...new Set([access.api, ...access.voters])], askWithinMs);
-  const call = { signal: AbortSignal.timeout(askWithinMs) };
-  try {
+function runningOn(node: NodeModel): Promise<Running | undefined> {
+  return askAround(node, async (client, call) => {
     const [members, tasks, services] = await Promise.all([
       client.members(call),
       client.tasks(undefined, call),
@@ -92,11 +87,7 @@ async function runningOn(node: NodeModel): Promise<Running | undefined> {
       tasks: tasks.filter((task) => task.node === node.name && task.state === "TASK_RUNNING"),
       services: services.map(({ spec }) => spec),
     };
-  } catch {
-    return undefined;
-  } finally {
-    client.close();
-  }
+  });
 }
 
 /** undefined: nothing suggests that a stranger needs a port that would close. */

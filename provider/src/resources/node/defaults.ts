@@ -2,6 +2,7 @@
  * The defaults that follow a node's host. A server is closed, encrypted and prepared. The machine
  * that deploys and a container need no rights or tools for any of that.
  */
+import { defaultIsolation } from "@covey/agent/contract";
 import { type Protection, protections } from "../../connection";
 import { isUnknown, PluginError, UNKNOWN } from "../../plugin";
 import type { MeshPreset } from "../keys/join-key";
@@ -27,9 +28,14 @@ export function hostDefaults(config: NodePlan, ssh: NodePlan["ssh"]): Defaulted 
   return {
     firewall: orDefault("firewall", { allow: null, close_anyway: null }),
     encryption: orDefault("encryption", { mtu: null }),
-    network: orDefault("network", { range: null, isolation: null }),
+    network: withIsolation(orDefault("network", { range: null, isolation: null })),
     prepare: config.prepare ?? mayPrepare(ssh),
   };
+}
+
+function withIsolation(network: NodePlan["network"]): NodePlan["network"] {
+  if (network === null || isUnknown(network)) return network;
+  return { ...network, isolation: network.isolation ?? defaultIsolation };
 }
 
 /** The timing of a node whose cluster names none. */

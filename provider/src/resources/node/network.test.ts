@@ -49,14 +49,17 @@ it.each([
   await expect(checkNetwork(machine(answers), usual, undefined)).resolves.toBeUndefined();
 });
 
-it("refuses to enforce on a kernel before 5.9, where a report works", async () => {
-  const old = machine({ uname: "5.4.0-216-generic\n" });
-  await expect(checkNetwork(old, { ...usual, isolation: "enforce" }, usual)).rejects.toThrow(
-    'set isolation to "report"',
-  );
-  await checkNetwork(old, { ...usual, isolation: "report" }, usual);
-  await checkNetwork(machine({ uname: "5.10.0\n" }), { ...usual, isolation: "enforce" }, usual);
-});
+it.each(["scopes", "enforce"])(
+  "refuses %s on a kernel before 5.9, where a report works",
+  async (isolation) => {
+    const old = machine({ uname: "5.4.0-216-generic\n" });
+    await expect(checkNetwork(old, { ...usual, isolation }, usual)).rejects.toThrow(
+      'set isolation to "report"',
+    );
+    await checkNetwork(old, { ...usual, isolation: "report" }, usual);
+    await checkNetwork(machine({ uname: "5.10.0\n" }), { ...usual, isolation }, usual);
+  },
+);
 
 describe("the plan", () => {
   const node = (network: object | null, encryption: object | null = {}) =>

@@ -1,5 +1,11 @@
 /** Refuses a cluster network that would break a node's other traffic, and tells what a switch means. */
-import { clusterNetwork, contains, overlaps, wireguard } from "@covey/agent/contract";
+import {
+  clusterNetwork,
+  contains,
+  overlaps,
+  refusesPackets,
+  wireguard,
+} from "@covey/agent/contract";
 import { InstallError, optOut } from "../../connection";
 import type { Connection } from "../../connection";
 import { isUnknown, PluginError } from "../../plugin";
@@ -50,9 +56,9 @@ function warnOfSwitch(context: Context, network: Network | null, before: Network
   if (before && !network)
     context.diagnostics.warn(
       "The deploy switches the cluster network off",
-      "Links then carry only declared ports, and no task is isolated. The nodes soon refuse new tasks of other stacks that still use the network, so remove 'network' from those first.",
+      "Links then carry only declared ports, and no task is isolated. The nodes soon refuse new tasks of other stacks that still use the network, so give their ExistingCluster 'network: false' first.",
     );
-  if (network?.isolation === "enforce" && (before?.isolation ?? "off") === "off")
+  if (network?.isolation === "enforce" && !["enforce", "report"].includes(before?.isolation ?? ""))
     context.diagnostics.warn(
       "The deploy enforces isolation without a report",
       `A task on the cluster network then reaches only what it links to. To see first what would be refused, deploy with isolation "report", and look at 'covey status'.`,
@@ -70,7 +76,7 @@ export async function checkNetwork(
 ): Promise<void> {
   const obstacle =
     (before ? undefined : await whyRangeClashes(connection, rangeOf(network))) ??
-    (network.isolation === "enforce" ? await whyKernelIsOld(connection) : undefined);
+    (refusesPackets(network.isolation) ? await whyKernelIsOld(connection) : undefined);
   if (obstacle !== undefined)
     throw new InstallError(step, `On ${connection.description}, ${obstacle}`, "network");
 }
@@ -116,7 +122,7 @@ async function whyKernelIsOld(connection: Connection): Promise<string | undefine
   const [major = 0, minor = 0] = release.split(".").map((part) => Number.parseInt(part, 10));
   const least = enforcingKernel;
   if (!(major < least.major || (major === least.major && minor < least.minor))) return undefined;
-  return `the kernel ${release} cannot enforce isolation, which needs Linux ${least.major}.${least.minor}: upgrade the kernel, or set isolation to "report"`;
+  return `the kernel ${release} cannot enforce isolation, which needs Linux ${least.major}.${least.minor}: upgrade the kernel, or set isolation to "report", as in 'network: { isolation: "report" }', which lets every task reach every other`;
 }
 
 function refusal({ name }: NodePlan, detail: string): PluginError {

@@ -24,6 +24,7 @@ import type { Outcome } from "./install/await-node";
 import { inContainer } from "./container";
 import type { ContainerOptions, Machine } from "./container";
 import { planLogs } from "./logs";
+import { refuseUnreportedIsolation } from "./isolation";
 import { planNetwork } from "./network";
 import { destroyNode } from "./remove/destroy-node";
 import { explained, operationOf } from "./explained";
@@ -96,6 +97,9 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     if (prior) await checkUpgrade(context, plan, prior);
     planEncryption(context, plan, prior);
     planNetwork(context, plan, prior);
+    // Once agents restart, the cluster may not answer, and half a switch would help nobody.
+    if (!context.providerData.plan.isInstalling)
+      await refuseUnreportedIsolation({ config: request.config, plan, prior });
     planLogs(context, plan, prior);
     refuseImpossibleFirewall(plan);
     await checkMachine(context, plan, prior);

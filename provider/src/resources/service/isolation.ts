@@ -1,13 +1,33 @@
-/** Warns of services that escape the cluster's isolation. The constructs choose the network in silence. */
-import { type DeferrableContext, isUnknown } from "../../plugin";
+/** Keeps services and jobs from escaping the cluster's isolation. The constructs choose the network in silence. */
+import { type DeferrableContext, isUnknown, PluginError, type Unknown } from "../../plugin";
 import { askBriefly } from "../plan/ask-briefly";
 import type { ProviderData } from "../provider-data";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
 
+interface Workload {
+  readonly cluster: string | Unknown;
+  readonly stack: string | null | Unknown;
+}
+
 const wayIn =
-  "set no 'network' on the service, and 'network: true' on an ExistingCluster. A Cluster of servers has the network unless it opts out";
+  "set no 'network' on the service or on its ExistingCluster. In HCL, set network = \"cluster\". A Cluster of servers has the network unless it opts out";
+
+/** @throws PluginError if a second stack expects an isolation that the cluster cannot give */
+export async function refuseStackWithoutNetwork(
+  context: Context,
+  { cluster, stack }: Workload,
+): Promise<void> {
+  if (stack === null) return;
+  const status = await statusOf(context, cluster);
+  if (!status || (status.network && !status.network.isEnding)) return;
+  throw new PluginError(
+    "The cluster cannot keep this stack apart",
+    "The cluster has no network, so this stack's containers and all others would reach each other. To accept that, set 'network: false' on this program's ExistingCluster. In HCL, remove 'stack'. Only a cluster of servers (Host.ssh) can have the network.",
+    ["stack"],
+  );
+}
 
 /** The summaries name no service, so that Terraform folds many warnings into one. */
 export async function warnOfLostIsolation(
@@ -33,8 +53,10 @@ export async function warnOfLostIsolation(
 async function isGuestOfIsolatingCluster(context: Context, { cluster }: ServicePlan) {
   const plan = context.providerData.plan.in(cluster);
   if (plan.declared.some(({ type }) => type === "covey_node")) return false;
-  const status = await (plan.status ??= askBriefly(context, cluster, (client, call) =>
-    client.status(call),
-  ));
-  return (status?.network?.isolation ?? "off") !== "off";
+  return ((await statusOf(context, cluster))?.network?.isolation ?? "off") !== "off";
+}
+
+function statusOf(context: Context, cluster: Workload["cluster"]) {
+  const plan = context.providerData.plan.in(cluster);
+  return (plan.status ??= askBriefly(context, cluster, (client, call) => client.status(call)));
 }

@@ -9,7 +9,7 @@ import { handOverDomains, removeAfterHandOver } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfInterruptions } from "./interruptions";
-import { warnOfLostIsolation } from "./isolation";
+import { refuseStackWithoutNetwork, warnOfLostIsolation } from "./isolation";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
 import { deadlineOf, readService, service, type Settling, settleService } from "./operations";
 import { retire } from "./retire";
@@ -71,6 +71,7 @@ async function planService(
   request: PlanRequest<typeof serviceSchema>,
 ): Promise<ServicePlan> {
   const { planned: proposed, prior } = request;
+  await refuseStackWithoutNetwork(context, proposed);
   const planned = await withKeptImage(context, proposed, prior);
   await refuseIfUnfit(context, planned, prior);
   const { name, cluster } = planned;

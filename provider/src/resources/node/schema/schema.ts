@@ -155,9 +155,10 @@ export const nodeSchema = {
         }),
         isolation: string({
           optional: true,
+          computed: true,
           validators: [oneOf<string>(...isolations)],
           description:
-            '`"enforce"`: a task on the network reaches only what it links to. `"report"` only names the connections that would be refused. Default: `"off"`.',
+            '`"scopes"`: a task on the network reaches its own scope, and what it links to. `"enforce"`: it reaches only what it links to. `"report"` only names the connections that these would refuse. `"off"`: it reaches everything. Default: `"scopes"`.',
         }),
       },
       {

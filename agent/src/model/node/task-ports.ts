@@ -1,7 +1,7 @@
-import { chosenPortsOf } from "../../model/node/chosen-ports";
-import { listenersOf } from "../../model/node/firewall";
-import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
-import { publicSharedPortsOf, sharedPortsOf } from "../../model/task/task-labels";
+import { chosenPortsOf } from "./chosen-ports";
+import { listenersOf } from "./firewall";
+import { isTerminal, type TaskRecord, type TaskSpec } from "../task/task";
+import { publicSharedPortsOf, sharedPortsOf } from "../task/task-labels";
 
 /** The ports of a node's tasks. Each list is sorted. */
 export interface TaskPorts {

@@ -1,6 +1,6 @@
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
-import type { TaskPort, TaskRecord, TaskSpec, TaskState } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
+import type { TaskPort, TaskRecord, TaskSpec, TaskState } from "../task/task";
+import { taskLabels } from "../task/task-labels";
 import { taskPortsOf } from "./task-ports";
 
 function task(changes: Partial<TaskSpec>, state: TaskState = "TASK_RUNNING"): TaskRecord {
