@@ -37,6 +37,7 @@ import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
 import { HomeRecords } from "./versions/home-records";
 import { type Change, History } from "./versions/history";
+import { withPasswordsOf } from "./versions/present-passwords";
 import { MemberStops } from "./requests/member-stops";
 import { problemsOfServices } from "./views/problems";
 import { Reports } from "./reports";
@@ -552,7 +553,14 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         to === undefined ? "conflict" : "not-found",
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
-    const after = await this.equipped(withDomainsOf(before, withCountOf(before, spec)));
+    const earlier = withDomainsOf(before, withCountOf(before, spec));
+    const renewed = withPasswordsOf(before, earlier);
+    if (renewed !== earlier && sameContainers(before, renewed))
+      throw new ControlError(
+        "conflict",
+        `version '${version}' of service '${name}' differs only in a password of 'uses', which its database does not accept: choose another version from 'covey history ${name}' by --to, or change the password back in the program`,
+      );
+    const after = await this.equipped(renewed);
     await this.skipCanary(after);
     if (after.beforeUpdate !== undefined) await this.versions.skipJob(name, specVersion(after));
     const tookBack = specVersion(before);

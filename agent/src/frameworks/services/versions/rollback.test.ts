@@ -119,3 +119,47 @@ describe("a first version", () => {
     expect(bench.view()).toMatchObject({ version, phase: "failing" });
   });
 });
+
+describe("a manual rollback after a new password", () => {
+  const url = (password: string, database = "shop") =>
+    `postgres://shop:${password}@database-url.uses.internal:5432/${database}?sslmode=disable`;
+  const deploy = async (image: string, values: Record<string, string>, target = "db--primary") => {
+    const secrets = Object.entries(values).map(([name, value]) => ({ name, value, digest: value }));
+    const links = { "database-url.uses.internal": target };
+    const { version } = await bench.deploy({ image, links, provision: { secrets } });
+    await bench.pass(15_000);
+    return version;
+  };
+  const rollBack = async (to?: string) => {
+    await bench.cluster.settled(bench.services.rollbackService("web", to));
+    await bench.pass(15_000);
+    const running = [...bench.cluster.agents.values()].flatMap(({ tasks }) => [...tasks.values()]);
+    const said = running.map(({ spec: { image, provision } }) =>
+      [image, ...(provision?.secrets ?? []).map(({ value }) => value)].join(" "),
+    );
+    return [...new Set(said)];
+  };
+
+  it("brings the program and its own secrets back, but keeps the password of `uses`", async () => {
+    await deploy("web:2", { DATABASE_URL: url("old"), KEY: "https://a:old@example.org" });
+    await deploy("web:3", { DATABASE_URL: url("n%40w"), KEY: "https://a:typo@example.org" });
+    expect(await rollBack()).toEqual([`web:2 ${url("n%40w")} https://a:old@example.org`]);
+  });
+
+  it.each([
+    ["database", url("new", "other"), "db--primary"],
+    ["server", url("new"), "other--primary"],
+  ])("goes back to the earlier login if the present one is for another %s", async (_, now, at) => {
+    await deploy("web:2", { DATABASE_URL: url("old") });
+    await deploy("web:3", { DATABASE_URL: now }, at);
+    expect(await rollBack()).toEqual([`web:2 ${url("old")}`]);
+  });
+
+  it("is refused if only the password would go back, and names the way to an earlier version", async () => {
+    const first = await deploy("web:2", { DATABASE_URL: url("old") });
+    await deploy("web:3", { DATABASE_URL: url("old") });
+    await deploy("web:3", { DATABASE_URL: url("new") });
+    await expect(rollBack()).rejects.toThrow(/differs only in a password .* by --to/);
+    expect(await rollBack(first)).toEqual([`web:2 ${url("new")}`]);
+  });
+});
