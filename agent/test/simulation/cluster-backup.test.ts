@@ -99,6 +99,41 @@ it.each(seeds(10))("finishes a restore that is interrupted half-way, seed %i", a
   expect((await done(backups().planRestore(wishFor(id)))).changes).toEqual([]);
 });
 
+it("revives no token, certificate or right, but gives a new cluster the principals that it lacks", async () => {
+  const principal = (name: string, digest: string, read = ["/"]) => ({
+    name,
+    rights: { read },
+    tokens: [digest.repeat(64)],
+    certificates: [`${digest}0`.repeat(32)],
+  });
+  const control = () => cluster.world.masterControl();
+  const put = async (...all: ReturnType<typeof principal>[]) => {
+    for (const one of all) await done(control().putPrincipal(one));
+  };
+  const saved = [principal("gone", "a"), principal("leaked", "b"), principal("lowered", "c")];
+  const present = [
+    principal("later", "d"),
+    principal("leaked", "e"),
+    principal("lowered", "c", []),
+  ];
+  const stored = () =>
+    control()
+      .principals()
+      .toSorted((a, b) => a.name.localeCompare(b.name));
+  await newCluster("principals");
+  await put(...saved);
+  const id = await backUp();
+  await done(control().deletePrincipal("gone"));
+  await put(...present);
+  expect(await restore(id)).toEqual(saved.map(({ name }) => `keep principal ${name}`));
+  expect(stored()).toMatchObject(present);
+
+  await newCluster("new principals");
+  await put(present[1]!);
+  await restore(id);
+  expect(stored()).toMatchObject([saved[0], present[1], saved[2]]);
+});
+
 it("refuses a restore that would do more than its list said", async () => {
   await newCluster("mark");
   const wish = wishFor(await backUp());

@@ -167,13 +167,15 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     const members = (await running("db")).map(({ id }) => id).sort();
     await covey("principals", "remove", "ann");
     await covey("principals", "set", "bob", "--may", "read=/");
+    await covey("roles", "set", "mistake", "--weight", "2");
     await lab.host("h1").shell(`truncate -s -100 ${backups}/${first}.backup`);
     const asked = await covey.tries("restore", first);
     expect(asked.stderr).toContain("add --yes");
-    expect(asked.stdout).toMatch(/add +principal ann .*WORK AGAIN.*\nremove +principal bob/);
-    expect(await covey("principals")).not.toContain("ann");
+    expect(asked.stdout).toMatch(/remove +role mistake.*\nkeep +principal ann +it stays removed/);
+    expect(await covey("roles")).toContain("mistake");
     await covey("restore", first, "--yes");
-    expect((await json("principals")).map(({ name }) => name)).toEqual(["ann"]);
+    expect((await json("principals")).map(({ name }) => name)).toEqual(["bob"]);
+    expect(await covey("roles")).not.toContain("mistake");
     expect((await running("db")).map(({ id }) => id).sort()).toEqual(members);
     expect(await covey("audit")).toMatch(/downloaded a backup.*'bob'.*restored backup/s);
     await serves("271");
@@ -183,7 +185,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   it("can be restored twice in a row, which takes the first restore back", async () => {
     const undo = (await json("backups")).findLast(({ id }) => id.endsWith("undo"));
     await covey("restore", undo?.id ?? "", "--yes");
-    expect((await json("principals")).map(({ name }) => name)).toEqual(["bob"]);
+    expect(await covey("roles")).toContain("mistake");
   });
 
   it("fills an emptied store, and takes the nodes' data, which is newer than the repository's", async () => {

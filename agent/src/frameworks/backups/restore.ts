@@ -18,7 +18,7 @@ import type { VolumesFramework } from "../volumes/volumes";
 import { tolerate } from "../kit/unexpected";
 import type { Draft } from "./plan/draft";
 import { planRestore } from "./plan/plan";
-import { readyStatus } from "./status";
+import { readyStatus, statusOf } from "./status";
 import type { VoterCopies } from "./voter-copies";
 
 export interface RestoreParts {
@@ -119,7 +119,9 @@ export class Restore {
           await returning(this.parts.volumes.registry, volume, startEmpty.includes(name)),
         );
     const wallMs = Math.floor(host.clock.wallMs());
-    return inSlices(host.clock, planRestore({ saved, live, volumes, resumeJobs, wallMs }));
+    const isOwnPast = backup.line === statusOf(host)?.line;
+    const facts = { saved, live, volumes, isOwnPast, resumeJobs, wallMs };
+    return inSlices(host.clock, planRestore(facts));
   }
 
   private warnings({ passwords }: Backup): string[] {

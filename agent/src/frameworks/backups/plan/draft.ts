@@ -12,6 +12,8 @@ export interface Facts {
   readonly live: Side;
   /** The declared volumes of the backup, by name. */
   readonly volumes: ReadonlyMap<string, Returning>;
+  /** The live store goes on from the backup's. false: it is new, or was emptied. */
+  readonly isOwnPast: boolean;
   readonly resumeJobs: boolean;
   readonly wallMs: number;
 }

@@ -3,7 +3,6 @@ import { below } from "../../../model/backup/contents";
 import { readStored } from "../../../model/definition/read";
 import type { DesiredChange } from "../../../model/desired-state";
 import { jobsRole } from "../../../model/job";
-import type { Principal } from "../../../model/principal";
 import { accountFields, certificateFields } from "../../../model/stored/certificate-records";
 import { places } from "../../../model/stored/places";
 import { volumesRole } from "../../../model/volume/volume";
@@ -74,13 +73,12 @@ function planImages(draft: Draft): void {
 }
 
 interface Replaced<T> {
-  readonly kind: "role" | "principal" | "framework";
+  readonly kind: "role" | "framework";
   of(side: Side): Readonly<Record<string, T>> | undefined;
   put(value: T): DesiredChange;
   remove(name: string): DesiredChange;
   /** The effect of a removal. */
   readonly removal?: string;
-  warning?(wanted: T, present: T | undefined): string[];
 }
 
 function planAccess(draft: Draft): void {
@@ -90,14 +88,7 @@ function planAccess(draft: Draft): void {
     put: (role) => ({ kind: "put-role", role }),
     remove: (name) => ({ kind: "delete-role", name }),
   });
-  replace(draft, {
-    kind: "principal",
-    of: ({ state }) => state.principals,
-    put: (principal) => ({ kind: "put-principal", principal }),
-    remove: (name) => ({ kind: "delete-principal", name }),
-    removal: "its tokens stop working",
-    warning: returningTokens,
-  });
+  planPrincipals(draft);
   replace(draft, {
     kind: "framework",
     of: ({ state }) => state.frameworks,
@@ -121,19 +112,25 @@ function replace<T extends object>(draft: Draft, terms: Replaced<T>): void {
     }
     const fields = differing(wanted, present ?? wanted);
     if (present && fields.length === 0) continue;
-    const effects = [...fields, ...(terms.warning?.(wanted, present) ?? [])];
-    draft.list(present ? "change" : "add", kind, name, effects.join(", "));
+    draft.list(present ? "change" : "add", kind, name, fields.join(", "));
     draft.changes.push(terms.put(wanted));
   }
 }
 
-function returningTokens(
-  { tokens, certificates }: Principal,
-  present: Principal | undefined,
-): string[] {
-  const valid = present ? [...present.tokens, ...present.certificates] : [];
-  const returns = [...tokens, ...certificates].some((one) => !valid.includes(one));
-  return returns ? ["its tokens and certificates of that time WORK AGAIN, even revoked ones"] : [];
+/** Tokens and rights that were revoked stay so. Only a store that has lost its past cannot know of them. */
+function planPrincipals(draft: Draft): void {
+  const { saved, live, isOwnPast } = draft.facts;
+  for (const [name, principal, present] of pairs(saved.state.principals, live.state.principals)) {
+    if (!principal) continue;
+    if (present) {
+      if (differing(principal, present).length > 0)
+        draft.list("keep", "principal", name, "it keeps its present tokens and rights");
+    } else if (isOwnPast) draft.list("keep", "principal", name, "it stays removed");
+    else {
+      draft.list("add", "principal", name, "its tokens of that time WORK AGAIN, even revoked ones");
+      draft.changes.push({ kind: "put-principal", principal });
+    }
+  }
 }
 
 /** Their keys have no meaning. A live certificate for the same domains is newer, and so is a live account. */
