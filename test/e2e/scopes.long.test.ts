@@ -26,6 +26,7 @@ const dbPorts = { prod: 5401, staging: 5402, blog: 5403 };
 type Site = keyof typeof dbPorts;
 
 let stages: Site[] = ["prod"];
+let advice = "";
 const more: Record<string, Partial<ServiceProps>> = {};
 
 /** The servers run on h2. One client runs beside them, and one on h1. */
@@ -135,7 +136,7 @@ describeWith("a lab", missingForLab, "scopes on default settings", () => {
     await deploy({ isolation: "report" });
     await expectAnswers("staging", "staging");
     await expectAnswers("staging", "prod");
-    const advice = await problemOf("staging-far", /default isolation.*'"prod-web": "prod-web"'/);
+    advice = await problemOf("staging-far", /default isolation.*add '"prod-web"/);
     expect(advice).not.toContain("staging-web");
     const before = await taskIds();
     await deploy();
@@ -156,8 +157,9 @@ describeWith("a lab", missingForLab, "scopes on default settings", () => {
         expect(await answerTo(way, "run", "-i", "staging-report", "--")).toBe(answer);
   });
 
-  it("let a link through, and nothing beside it", async () => {
-    more["staging-far"] = { links: { "prod-web": "prod-web" } };
+  it("let the link of the report's advice through, and nothing beside it", async () => {
+    const [, line] = /add '("prod-web".*?)'/.exec(advice) ?? [];
+    more["staging-far"] = { links: JSON.parse(`{ ${line} }`) as Record<string, string> };
     await deploy();
     const ways = ["prod-web:8000", ...(await waysTo("prod"))];
     const answers = await Promise.all(ways.map((way) => answerTo(way, "exec", "staging-far")));
@@ -181,7 +183,7 @@ describeWith("a lab", missingForLab, "scopes on default settings", () => {
   it("keep a container out that is not Covey's", async () => {
     const [way = ""] = await waysTo("prod");
     for (const host of lab.hosts) {
-      const fetch = `timeout 3 wget -qO- http://${way}/ || echo closed`;
+      const fetch = `wget -T 3 -qO- http://${way}/ || echo closed`;
       const run = `docker run --rm --entrypoint busybox ${site.image(demoImage)} ${fetch}`;
       expect((await host.shell(run)).trim()).toBe("closed");
     }

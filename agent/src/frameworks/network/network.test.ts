@@ -132,6 +132,10 @@ describe("a connection without a link", () => {
     expect(lines({ links: { "shop-db": "cache" } })).toEqual(['"other-shop-db": "shop-db"']);
   });
 
+  it("advises a client in a scope to write the target's whole name", () => {
+    expect(messages({}, { scope: "staging" }).join()).toContain(`add '"shop-db": "/shop-db"'`);
+  });
+
   it("names no service for a container's port, on which any may listen", () => {
     expect(messages({ port: 5432 }).join()).toMatch(/5432\/tcp of node 'n2'.*bare name/);
     expect(messages({ port: 5432 }).join()).not.toContain("shop-db");

@@ -13,7 +13,7 @@ import type { ScopedNode } from "./scope-tables";
 export type Client = Pick<
   TaskSpec,
   "network" | "isolated" | "links" | "consulToken" | "cloudMetadata"
->;
+> & { readonly scope?: string | undefined };
 
 export interface Surroundings {
   /** The present definition of a service or job, by the name of its framework. */
@@ -109,16 +109,18 @@ function lackOfTask(attempt: RefusedLink, client: Client, task: TaskSpec): Lack 
 /** A link to a whole database would lead writes to its replicas, so the advice names its roles. */
 function lackOfLink(
   { port, protocol }: RefusedLink,
-  { links = {} }: Client,
+  { links = {}, scope }: Client,
   name: string,
   roles: readonly { readonly name: string }[],
 ): Lack | undefined {
   const isLinked = (one: string): boolean => Object.values(links).includes(one);
   if (isLinked(name)) return undefined;
   const ofRoles = roles.map((role) => `${name}--${role.name}`).filter((one) => !isLinked(one));
+  // In a scope, the constructs put its prefix before a name without a slash.
+  const whole = scope === undefined ? "" : "/";
   const lines = (ofRoles.length > 0 ? ofRoles : [name]).map((one) => {
     const host = Object.hasOwn(links, one) ? `other-${one}` : one;
-    return `'${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${one}"'`;
+    return `'${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${whole}${one}"'`;
   });
   return {
     target: `'${name}' (${port}/${protocol})`,
