@@ -180,13 +180,12 @@ describeWith("a lab", missingForLab, "scopes on default settings", () => {
     await expectAnswers("prod", "blog", "refused");
   });
 
-  it("keep a container out that is not Covey's", async () => {
-    const [way = ""] = await waysTo("prod");
-    for (const host of lab.hosts) {
-      const fetch = `wget -T 3 -qO- http://${way}/ || echo closed`;
-      const run = `docker run --rm --entrypoint busybox ${site.image(demoImage)} ${fetch}`;
-      expect((await host.shell(run)).trim()).toBe("closed");
-    }
+  it("keep a container that is not Covey's from all but the published ports", async () => {
+    const [address = "", byName = ""] = await waysTo("prod");
+    const published = byName.replace(/.*:/, `${lab.host("h2").address}:`);
+    const script = [address, published].map((way) => `${fetching(way).join(" ")} || echo closed`);
+    const run = `docker run --rm --entrypoint busybox ${site.image(demoImage)} sh -c '${script.join("; ")}'`;
+    for (const host of lab.hosts) expect((await host.shell(run)).trim()).toBe("closed\nprod");
   });
 
   it("hold without any agent, and follow a new instance when the agents are back", async () => {
