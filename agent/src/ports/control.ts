@@ -141,11 +141,11 @@ interface NodesControl {
 /** Judges what a caller sends. Its methods throw ControlError. */
 export interface Admission {
   /** `more`: what the request names beside the stored definition. */
-  definition(declared: Declared, more?: Naming): void;
+  definition(declared: Declared, more?: Naming): undefined;
   /** The caller chooses what runs in a container of this job. */
-  commandIn(job: string, env: Readonly<Record<string, string>>): void;
+  commandIn(job: string, env: Readonly<Record<string, string>>): undefined;
   /** The caller's Dockerfile runs on a node's own network. */
-  buildOnNode(image: string): void;
+  buildOnNode(image: string): undefined;
 }
 
 /** Whether the caller has the command's right for the thing with this name. */

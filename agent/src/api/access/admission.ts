@@ -32,8 +32,9 @@ export function admissionOf(access: Access, declarations: () => Declarations): A
         refuseWithoutConsent(access, declared, reference, known);
       refuseBeyondQuota(access, limits, declared, known);
     },
-    buildOnNode: (image) =>
-      access.demand("escape", "images", `build image '${image}' on a node`, image),
+    buildOnNode: (image) => {
+      access.demand("escape", "images", `build image '${image}' on a node`, image);
+    },
     commandIn: (job, env) => {
       if (access.whole) return;
       for (const declared of declarations().things()) {
@@ -108,19 +109,22 @@ function refuseWithoutConsent(
 ): void {
   const { prop, kind: other, name } = reference;
   if (isInScopes(access.limits?.scopes ?? [], roleOfKind(other), name)) return;
-  const byName = new Map(
-    [...known.things()].flatMap((one) => (one.kind === other ? [[one.spec.name, one.spec]] : [])),
-  );
-  const whole = other === "service" ? serviceBehind(name, (one) => byName.has(one)) : name;
-  const consent = byName.get(whole ?? "")?.sharedWith ?? [];
   // A rename would take the data from its owner.
   const isShareable = other !== "image" && prop !== "renamedFrom";
-  if (isShareable && fitsAny(consent, spec.scope ?? "")) return;
+  if (isShareable && fitsAny(consentOf(reference, known), spec.scope ?? "")) return;
   throw forbidden(
     access,
     `name ${other} '${name}' in '${prop}' of ${kind} '${spec.name}'`,
     `that is outside its scopes. Use one of its own${isShareable ? `, or let the owner give that ${other} sharedWith: ["${spec.scope ?? ""}"]` : ""}`,
   );
+}
+
+function consentOf({ kind, name }: Reference, known: Declarations): readonly string[] {
+  const byName = new Map(
+    [...known.things()].flatMap((one) => (one.kind === kind ? [[one.spec.name, one.spec]] : [])),
+  );
+  const whole = kind === "service" ? serviceBehind(name, (one) => byName.has(one)) : name;
+  return byName.get(whole ?? "")?.sharedWith ?? [];
 }
 
 /** A change that takes no more is allowed, so a principal above a lowered quota can still deploy. */

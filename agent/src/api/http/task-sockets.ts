@@ -150,7 +150,7 @@ export class TaskSockets {
   }
 
   /** A command gets all that its container has of the node. Throws ControlError `forbidden`. */
-  #mayEnter(id: string, access: Access): true {
+  #mayEnter(id: string, access: Access): boolean {
     const { agent } = this.world.control();
     const spec = agent.specOf(id);
     const exit = spec && exitToNode(spec);

@@ -56,7 +56,7 @@ export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
   buildImage: {
     right: "launch",
     about: byName,
-    admitted: (admission, name) => void admission.buildOnNode(name),
+    admitted: (admission, name) => admission.buildOnNode(name),
     doing: (name) => `build image '${name}'`,
     done: deployed,
   },

@@ -84,7 +84,7 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   putJob: {
     right: "launch",
     about: ({ name }) => name,
-    admitted: (admission, spec) => void admission.definition({ kind: "job", spec }),
+    admitted: (admission, spec) => admission.definition({ kind: "job", spec }),
     doing: ({ name }) => `change job '${name}'`,
     done: ({ name }) => deed("deployed", name),
   },
@@ -104,7 +104,7 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   retryRun: changing("run", "retried a run of"),
   startOneOff: {
     right: "launch",
-    admitted: (admission, job, { env }) => void admission.commandIn(job, env),
+    admitted: (admission, job, { env }) => admission.commandIn(job, env),
     about: byName,
     doing: (job) => `run a command of job '${job}'`,
     done: (job, { command }) => ({ ...deed("started a one-off of", job), ...programOf(command) }),

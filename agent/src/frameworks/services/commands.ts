@@ -80,7 +80,7 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   putService: {
     right: "launch",
     about: ({ name }) => name,
-    admitted: (admission, spec) => void admission.definition({ kind: "service", spec }),
+    admitted: (admission, spec) => admission.definition({ kind: "service", spec }),
     doing: ({ name }) => `run service '${name}'`,
     done: ({ name }) => deed("deployed", name),
   },

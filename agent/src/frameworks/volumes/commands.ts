@@ -62,7 +62,7 @@ export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
     right: "launch",
     about: ({ name }) => name,
     admitted: (admission, spec, _jobs, filling) =>
-      void admission.definition({ kind: "volume", spec }, { filling }),
+      admission.definition({ kind: "volume", spec }, { filling }),
     doing: ({ name }) => `change volume '${name}'`,
     done: ({ name }) => deed("declared", name),
   },

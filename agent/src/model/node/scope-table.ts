@@ -17,7 +17,7 @@ export interface ScopeEnds {
   readonly chosen: readonly string[];
 }
 
-export interface SeveralScopes {
+interface SeveralScopes {
   readonly kind: "several";
   /** Those with a task on the node. */
   readonly scopes: readonly ScopeEnds[];

@@ -26,7 +26,10 @@ export class KnownScopes {
   }
 
   /** @param wait gets a promise that resolves when the task's scope is known */
-  async whileWaiting(spec: TaskSpec, wait: (told: Promise<void>) => Promise<unknown>) {
+  async whileWaiting(
+    spec: TaskSpec,
+    wait: (told: Promise<void>) => Promise<unknown>,
+  ): Promise<void> {
     let look = (): void => undefined;
     const told = new Promise<void>((resolve) => {
       look = () => {

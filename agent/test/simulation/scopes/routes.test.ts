@@ -172,12 +172,12 @@ it.each(Object.keys({ ...appRoutes, ...groupRoutes, ...createWatch(systemClock).
     const body =
       url === "tasks/delete" ? { ids: [task] } : isList ? [own] : isGroup ? { apps: [own] } : own;
     // A request for the root group removes the preview's own apps, which other tests need.
-    if (method === "DELETE" && url === "groups")
+    const token = route === "DELETE groups" ? "idle" : "previews";
+    if (token === "idle")
       await site.grant("idle", {
         rights: { read: ["/"], launch: ["/"] },
         limits: { scopes: ["none"] },
       });
-    const token = method === "DELETE" && url === "groups" ? "idle" : "previews";
     const { status, text } = await site.ask(token, {
       method,
       path,
@@ -274,6 +274,7 @@ describe("Mesos", () => {
       "/api/v1/scheduler",
     );
     await waitFor("the refusal", () => answer.text.includes("may not register"));
+    expect(answer.text).not.toContain("SUBSCRIBED");
   });
 });
 

@@ -20,10 +20,7 @@ export async function refuseUnreportedIsolation(
   { config, plan, prior }: { config: NodePlan; plan: NodePlan; prior: NodeModel | undefined },
   livingOn: (node: NodeModel) => Promise<Living | undefined> = askCluster,
 ): Promise<void> {
-  const [said, planned] = [config.network, plan.network];
-  const isAsked = isUnknown(said) || (said?.isolation ?? null) !== null;
-  if (isAsked || planned === null || prior?.status !== "alive") return;
-  if ((prior.network?.isolation ?? "off") !== "off") return;
+  if (namesMode(config) || plan.network === null || !isOpenAndAlive(prior)) return;
   const living = await livingOn(prior);
   const scopes = living && scopesIn(living);
   if (scopes && scopes.length <= 1) return;
@@ -41,6 +38,14 @@ export async function refuseUnreportedIsolation(
     ].join("\n"),
     ["network"],
   );
+}
+
+function namesMode({ network }: NodePlan): boolean {
+  return isUnknown(network) || (network?.isolation ?? null) !== null;
+}
+
+function isOpenAndAlive(node: NodeModel | undefined): node is NodeModel {
+  return node?.status === "alive" && (node.network?.isolation ?? "off") === "off";
 }
 
 /** Every scope reaches the load balancers. Covey's own jobs have no owner, and are not isolated. */
