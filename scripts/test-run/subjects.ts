@@ -191,7 +191,7 @@ export const subjects: readonly Subject[] = [
     sources: agent(
       "node/network/ node/links/ node/encryption/ frameworks/network/ adapters/docker/network/ adapters/wireguard/",
     ),
-    tests: "network",
+    tests: "network scopes",
   },
   {
     sources: agent(
