@@ -4,7 +4,7 @@ import { dockerTask, SchedulerBench } from "../../../../test/benches/scheduler-b
 let bench: SchedulerBench;
 beforeEach(async () => {
   bench = await SchedulerBench.listen("127.77.30.24");
-  const may = { register: ["*"], launch: ["*"] } as const;
+  const may = { register: ["*"], launch: ["*"], escape: ["*"] } as const;
   const commandImage = "of-the-principal:1";
   bench.principals.take([
     samplePrincipal("plain", may),
