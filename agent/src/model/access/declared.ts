@@ -1,4 +1,4 @@
-/** What a definition means for others: the things that it names, and the resources that it takes. */
+/** Lists the things that a definition names, and the resources that it reserves. */
 import { ownImageName } from "../image/reference";
 import type { JobSpec } from "../job";
 import type { ServiceSpec } from "../service";

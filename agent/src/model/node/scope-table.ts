@@ -19,7 +19,7 @@ export interface ScopeEnds {
 
 interface SeveralScopes {
   readonly kind: "several";
-  /** Those with a task on the node. */
+  /** The scopes that have a task on the node. */
   readonly scopes: readonly ScopeEnds[];
   /** The ports and ranges that any task has, or may get, on any node. */
   readonly declared: readonly string[];

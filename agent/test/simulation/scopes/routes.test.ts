@@ -58,7 +58,7 @@ const verdicts = {
 const digest = `sha256:${"0".repeat(64)}`;
 const repository = { repository: "/backups", password: "p", joinKey: "k" };
 
-/** What makes a request valid, so that only the rights can refuse it. */
+/** These values make each request valid, so that only the rights can refuse it. */
 function inputsOf(scope: string, name: string): Record<string, object | string> {
   const definition = { name, scope, image: "other:1" };
   return {

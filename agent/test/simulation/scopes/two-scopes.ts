@@ -14,7 +14,7 @@ export interface Request {
 
 export interface Answer {
   readonly status: number;
-  /** Of a stream: what has arrived so far. */
+  /** For a stream, this is the text that has arrived so far. */
   readonly text: string;
 }
 
