@@ -6,11 +6,15 @@ const common = {
   // Not in the temporary folder, of which each run has its own.
   cacheDirectory: "<rootDir>/.covey/jest",
   transform: {
-    "^.+\\.ts$": [
+    "^.+\\.ts$|/node_modules/.+\\.js$": [
       "@swc/jest",
-      { jsc: { target: "es2022", parser: { syntax: "typescript" } }, module: { type: "commonjs" } },
+      { jsc: { target: "es2024", parser: { syntax: "typescript" } }, module: { type: "commonjs" } },
     ],
   },
+  // These are ES modules, which jest requires only behind a flag of Node.js.
+  transformIgnorePatterns: [
+    "/node_modules/(?!(commander|fast-check|pure-rand|asn1js|@peculiar/[^/]+)/)",
+  ],
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
   setupFilesAfterEnv: ["<rootDir>/scripts/test-run/equal-buffers.ts"],
   moduleNameMapper: {

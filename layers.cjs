@@ -310,7 +310,7 @@ const layers = {
         "@covey/agent/contract",
         "@covey/agent/files",
       ],
-      npm: ["fzstd", "tar-stream"],
+      npm: ["tar-stream"],
       node: true,
     },
     "main.ts": { may: ["*"], node: true },

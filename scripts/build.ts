@@ -15,7 +15,7 @@ import { bundleAgent, bundleProvider } from "./bundle";
 import { run } from "./command";
 import { llmsTxt } from "./docs/llms-txt";
 import { hashOf } from "./hash";
-import { agentBundle, coveyDir, providerBundle, providerLibraries, repository } from "./paths";
+import { agentBundle, coveyDir, providerBundle, providerLibraries, repository, tsc } from "./paths";
 
 export interface BuildOptions {
   /** Builds even when nothing has changed. */
@@ -82,7 +82,6 @@ function isBuilt(stamp: string): boolean {
 }
 
 async function compile(): Promise<void> {
-  const tsc = join(repository, "node_modules/typescript/bin/tsc");
   // `npm run check` checks the types, which takes as long as the rest of the build.
   await run(process.execPath, [tsc, "--build", "--noCheck", "tsconfig.build.json"], {
     cwd: repository,

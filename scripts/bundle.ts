@@ -195,7 +195,7 @@ export async function bundleProvider(to: string): Promise<Metafile> {
 const common: BuildOptions = {
   bundle: true,
   platform: "node",
-  target: "node20",
+  target: "node26",
   format: "cjs",
   // Names are kept: stack traces stay readable, errors keep the names of their classes, and the
   // agent takes 12 MB less than with esbuild's keepNames.

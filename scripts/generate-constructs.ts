@@ -29,7 +29,7 @@ const head = `// @ts-nocheck
 async function generateConstructs(target: string): Promise<void> {
   Object.assign(process.env, projectEnvironment());
   // Imported late, because these packages ask for Terraform's version, with this configuration, as
-  // soon as they are loaded.
+  // soon as they are loaded. The generator also looks for `jsii-pacmak`, on which it does not depend.
   const { Language, TerraformProviderConstraint } = await import("@cdktf/commons");
   const { ConstructsMaker } = await import("@cdktf/provider-generator");
   const work = mkdtempSync(join(tmpdir(), "covey-generate-"));

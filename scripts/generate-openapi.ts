@@ -20,7 +20,7 @@ const sources = ["routes", "problem"].map((name) =>
 const program = ts.createProgram(sources, {
   strict: true,
   exactOptionalPropertyTypes: true,
-  target: ts.ScriptTarget.ES2023,
+  target: ts.ScriptTarget.ES2025,
   module: ts.ModuleKind.NodeNext,
   types: [],
 });

@@ -35,3 +35,6 @@ export const cachedConsul = inCache(cacheHome);
 export const cachedRegistry = join(cacheDir, "bin/docker-registry");
 export const cachedFaketime = join(cacheDir, "lib/libfaketimeMT.so.1");
 export const binDir = join(coveyDir, "bin");
+
+/** TypeScript 7. The package `typescript` stays at 6, whose API the linter and our generators use. */
+export const tsc = join(repository, "node_modules/@typescript/native/bin/tsc");

@@ -16,7 +16,8 @@ describe("a program in parts", () => {
         if (what === "text") console.log(JSON.stringify((await import("./part-text")).said));
         if (what === "twice") console.log((await import("./part-text")).said === (await import("./part-text")).said);
         if (what === "fail") await import("./part-fails");
-        if (what === "memory") { gc(); gc(); console.log(process.memoryUsage().heapUsed + process.memoryUsage().external); }
+        // V8's cache of compiled scripts keeps the file for six collections, or until this one.
+        if (what === "memory") { gc({ type: "major", flavor: "last-resort" }); gc(); console.log(process.memoryUsage().heapUsed + process.memoryUsage().external); }
       };
       if (process.argv[3] !== "later") setImmediate(run);
       else { console.error("runs"); process.stdin.resume().on("end", () => run().catch((error) => console.log(error.message))); }`,

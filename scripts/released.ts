@@ -131,7 +131,10 @@ function collect(tree: string, version: string): string {
   return folder;
 }
 
-/** Links today's packages, except the repository's own, which come from the tree. */
+/**
+ * Links today's packages, except the repository's own, which come from the tree. Only these builds
+ * need `fzstd`.
+ */
 function linkPackages(tree: string): void {
   const modules = join(repository, "node_modules");
   mkdirSync(join(tree, "node_modules/@covey"), { recursive: true });

@@ -1,5 +1,5 @@
 import { App, TerraformStack, TerraformVariable } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Size } from "./index";
 
 const seeded = { seed: 1, numRuns: 1000 };
@@ -47,8 +47,8 @@ describe("a size as text", () => {
     expect(() => mebibytes(text)).toThrow(message);
   });
 
-  it("reads what a size prints, and any number of quarters of a GiB", () => {
-    fc.assert(
+  it("reads what a size prints, and any number of quarters of a GiB", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 30 }), space, (amount, gap) => {
         expect(mebibytes(Size.mebibytes(amount).toString())).toBe(amount);
         expect(mebibytes(`${amount / 4}${gap}GiB`)).toBe(amount * 256);
@@ -87,10 +87,10 @@ describe("a time as text", () => {
     expect(() => ms(text)).toThrow(message);
   });
 
-  it("is the sum of its parts", () => {
+  it("is the sum of its parts", async () => {
     const unitMs = { d: 86_400_000, h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
     const part = fc.tuple(fc.nat(9999), space, fc.constantFrom(...Object.entries(unitMs)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 5 }), space, (parts, between) => {
         const text = parts.map(([amount, gap, [unit]]) => `${amount}${gap}${unit}`).join(between);
         expect(ms(text)).toBe(parts.reduce((sum, [amount, , [, one]]) => sum + amount * one, 0));
@@ -104,7 +104,7 @@ describe.each([
   ["size", mebibytes, 1],
   ["time", ms, 0],
 ])("any text as a %s", (kind, read, least) => {
-  it("gives a whole number, or an error that shows the text and whose advice works", () => {
+  it("gives a whole number, or an error that shows the text and whose advice works", async () => {
     const outcomes = new Set<string>();
     const outcomeOf = (text: string): string => {
       let amount: number;
@@ -122,7 +122,7 @@ describe.each([
       expect(Number.isInteger(amount) && amount >= least).toBe(true);
       return "read";
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(typed, typed, fc.string()), (text) => {
         fc.pre(!/[$%]\{/.test(text));
         outcomes.add(outcomeOf(text));

@@ -41,7 +41,7 @@ export function chooseEngine({ installed, loaded, named }: EnginesSeen): EngineN
   const chosen = onlyOf(installed) ?? onlyOf(loaded) ?? onlyOf(named) ?? installed[0];
   if (chosen !== undefined) return chosen;
   throw new Error(
-    "Covey's constructs need CDK Terrain or CDKTF, and neither is installed: npm install cdktn constructs (Node.js 22.19 or newer), or npm install cdktf@0.21 constructs",
+    "Covey's constructs need CDK Terrain or CDKTF, and neither is installed: npm install cdktn constructs",
   );
 }
 

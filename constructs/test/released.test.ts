@@ -44,7 +44,7 @@ it("the examples of the last release compile", async () => {
       noUncheckedIndexedAccess: true,
       exactOptionalPropertyTypes: true,
       module: ts.ModuleKind.Node20,
-      lib: ["lib.es2023.d.ts"],
+      lib: ["lib.es2025.d.ts"],
       types: ["node"],
       paths: { "@covey/constructs": [join(__dirname, "../src/index.ts")] },
     });

@@ -76,7 +76,7 @@ export const provider = withProviderData<ProviderData>().provider({
   version,
   schema: {
     description:
-      "Covey turns a set of Linux machines into one computer.\n\nOn Linux the provider includes its Node.js, which needs glibc. The images of Terraform and OpenTofu are based on Alpine, which has none: copy `terraform` or `tofu` from them into a Debian image, or add Node.js 20.19 or newer to them.",
+      "Covey turns a set of Linux machines into one computer.\n\nOn Linux the provider includes its Node.js, which needs glibc and libatomic. The images of Terraform and OpenTofu are based on Alpine, which has none: copy `terraform` or `tofu` from them into a Debian image, or add Node.js 26 or newer to them.",
     attributes: {
       access_key: attributes.string({
         optional: true,

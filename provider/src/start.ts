@@ -1,7 +1,7 @@
 /**
  * The program that Terraform starts. It runs the provider, `lib/provider.js`, and its libraries from
- * V8's compiled code of earlier runs, because a deploy starts the provider four times. Node.js 20
- * has no `module.enableCompileCache`.
+ * V8's compiled code of earlier runs, because a deploy starts the provider four times.
+ * `module.enableCompileCache` keeps no function that V8 compiles at its first call.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { endMs, faultKinds, stepsOf, type Fault, type Round } from "./fault";
 import { minorityOf, planRound, recoversMs, type PlanOptions } from "./plan";
 
@@ -24,8 +24,8 @@ describe("the plan of a chaos run", () => {
     expect(planRound(plan(7), 3)).not.toEqual(planRound(plan(7), 4));
   });
 
-  it("never has more voters down than a minority, those that are just back among them", () => {
-    fc.assert(
+  it("never has more voters down than a minority, those that are just back among them", async () => {
+    await fc.assert(
       fc.property(seeds, rounds, (seed, number) => {
         const round = planRound(plan(seed), number);
         for (const { atMs } of round.faults) {
@@ -37,8 +37,8 @@ describe("the plan of a chaos run", () => {
     );
   });
 
-  it("gives no host a second fault before it is whole again", () => {
-    fc.assert(
+  it("gives no host a second fault before it is whole again", async () => {
+    await fc.assert(
       fc.property(seeds, rounds, (seed, number) => {
         const lastEnd = new Map<string, number>();
         for (const fault of planRound(plan(seed), number).faults)

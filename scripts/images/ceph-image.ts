@@ -24,7 +24,7 @@ export function ensureNodeJsImage(say: Say): Promise<string> {
       name: "covey-nodejs:1",
       describedIn: [__filename],
       users: [{ name: "node", id: 1000, home: "/home/node" }],
-      condaPackages: ["nodejs=24"],
+      condaPackages: ["nodejs=26"],
       instructions: [`RUN ln -s ${condaPrefix}/bin/node /usr/local/bin/node`],
     },
     say,

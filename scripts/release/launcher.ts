@@ -2,8 +2,8 @@ import { pinnedNodes } from "../../provider/src/connection/supply/pinned-node";
 import { inNodesWords, isLinux, type LinuxPlatform, type Platform } from "./platform";
 
 /** The oldest Node.js that runs the bundles; `engines` in package.json has the same version. */
-const oldest = { major: 20, minor: 19 } as const;
-const wanted = `Node.js ${oldest.major}.${oldest.minor} or newer`;
+const oldest = 26;
+const wanted = `Node.js ${oldest} or newer`;
 
 /**
  * The program that Terraform starts: a shell script, because it can report what is missing, and can
@@ -40,9 +40,7 @@ fi
  * Loaded before the bundle, which an older Node.js could not even parse. Written in JavaScript that
  * any version can run.
  */
-export const checkNode = `var parts = process.versions.node.split(".");
-var major = Number(parts[0]);
-if (major < ${oldest.major} || (major === ${oldest.major} && Number(parts[1]) < ${oldest.minor})) {
+export const checkNode = `if (parseInt(process.versions.node) < ${oldest}) {
   (process.env.TF_PLUGIN_MAGIC_COOKIE ? process.stdout : process.stderr).write(
     "terraform-provider-covey needs ${wanted}, and " + process.execPath + " is " + process.version +
       ": install a newer one, or set COVEY_NODE to the path of one.\\n"

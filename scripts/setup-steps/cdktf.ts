@@ -1,9 +1,8 @@
 import { copyFileSync, existsSync, mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { run } from "../command";
 import { hashOf } from "../hash";
-import { cacheDir, repository } from "../paths";
+import { cacheDir } from "../paths";
 import { inScratch } from "./debian-package";
 import { say } from "./say";
 
@@ -13,11 +12,10 @@ const fetchWithinMs = 600_000;
 /**
  * The program behind `cdktf`. cdktf-cli has a native part that exists for no Node.js from 24 on.
  * Its successor cdktn-cli has none and runs the same projects. It is installed outside this
- * repository, because as a dependency it would add 200 MB for users whose Node.js cannot run it,
+ * repository, because as a dependency it would add 200 MB to each install from a git URL,
  * and need other versions of shared packages.
  */
-export async function ensureCdktf(nodeVersion = process.versions.node): Promise<string> {
-  if (!runsCdktn(nodeVersion)) return join(repository, "node_modules/.bin/cdktf");
+export async function ensureCdktf(): Promise<string> {
   const folder = join(cacheDir, `cdktn-cli-${hashOf([manifest]).slice(0, 12)}`);
   if (!existsSync(folder)) {
     say(`installing cdktn-cli, which is cdktf for this Node.js, into ${folder} (npm ci)`);

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
-import { join } from "node:path";
-import { repository } from "../paths";
+import { resolve as resolvePath } from "node:path";
+import { repository, tsc } from "../paths";
 
 export interface Check {
   readonly name: string;
-  /** A program in `node_modules/.bin` and its arguments. */
+  /** A program, by its path or its name in `node_modules/.bin`, and its arguments. */
   readonly command: readonly [string, ...string[]];
 }
 
@@ -20,8 +20,8 @@ export const sourceChecks: readonly Check[] = [
     name: "lint",
     command: ["eslint", "--cache", "--cache-location", "node_modules/.cache/eslint/", "."],
   },
-  { name: "types", command: ["tsc", "--noEmit", "-p", "tsconfig.json"] },
-  { name: "console's types", command: ["tsc", "--noEmit", "-p", "console/tsconfig.json"] },
+  { name: "types", command: [tsc, "--noEmit", "-p", "tsconfig.json"] },
+  { name: "console's types", command: [tsc, "--noEmit", "-p", "console/tsconfig.json"] },
   { name: "format", command: ["prettier", "--check", "--log-level", "warn", "."] },
   { name: "dead code", command: ["knip"] },
   {
@@ -43,7 +43,7 @@ export async function runCheck(
   say: (line: string) => void,
 ): Promise<boolean> {
   const startedMs = performance.now();
-  const path = join(repository, "node_modules/.bin", program);
+  const path = resolvePath(repository, "node_modules/.bin", program);
   const { code, output } = await outcomeOf(path, args);
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   say(`${code === 0 ? "ok    " : "FAILED"} ${name} (${seconds} s)`);

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { importCompose } from "../../agent/src/compat/import/compose/import-compose";
 import { processTerminal } from "../../agent/src/cli/terminal";
 import { checkPrograms } from "./imported-programs";
@@ -33,7 +33,7 @@ const anyText = fc.array(fc.constantFrom(...pieces), { minLength: 1 }).map((all)
 const password = "pa${s}s-w0rd";
 
 it("keeps $, ${...} and quotes in variables, commands, labels, checks and configs", async () => {
-  const texts = fc.sample(anyText, { seed: 37, numRuns: 200 });
+  const texts = await fc.sample(anyText, { seed: 37, numRuns: 200 });
   const services = texts.map((text, index) => {
     const escaped = text.split("$").join("$$");
     const service = {

@@ -6,7 +6,6 @@ import { defaultImageTable } from "../../constructs/src/systems/default-images";
 import { copyFileSync, cpSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import type { TaskView } from "../../agent/src/contract/index";
 import { coveyCli } from "../../scripts/covey";
 import { ensureNginxImage, ensurePlainPostgresImage } from "../../scripts/images/compose-images";
@@ -24,7 +23,7 @@ jest.setTimeout(1_800_000);
 
 const password = "s3cret-0f-the-shop";
 const motto = `Pay $5, or \${x}, "as is" and 'now' %{y}`;
-const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
+const engine = "cdktn";
 const quiet = (): void => undefined;
 let user: NewUser;
 let lab: Lab;

@@ -1,7 +1,6 @@
 /** The README's commands on a bare Debian 13 that boots, with ufw: deploy, backup, power cut, destroy. */
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { run } from "../../scripts/command";
 import { coveyCli } from "../../scripts/covey";
 import { atGuestSpeed, Guest } from "../../scripts/guest/guest";
@@ -16,7 +15,7 @@ import { NewUser, npmOfMachine, programOnPath, bothStreams } from "./new-user";
 
 jest.setTimeout(3_600_000);
 
-const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
+const engine = "cdktn";
 /** libfaketime leaves files in /dev/shm if its first process replaces itself, as a `#!` line does. */
 const npx = [...atGuestSpeed, "node", programOnPath("npx")] as const;
 const resticImage = "covey-restic-small:1";

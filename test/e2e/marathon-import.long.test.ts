@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { marathonProgram } from "../../agent/src/compat/import/marathon/marathon-program";
 import { checkPrograms, type ProgramToCheck } from "./imported-programs";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
@@ -37,7 +37,7 @@ const text = fc.string({
 });
 
 test("any text reaches the planned service unchanged, also beside a password", async () => {
-  const texts = fc.sample(text, { seed: 37, numRuns: 40 });
+  const texts = await fc.sample(text, { seed: 37, numRuns: 40 });
   const apps = texts.map((one, index) => ({
     id: `a${index}`,
     args: [one],

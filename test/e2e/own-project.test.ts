@@ -21,13 +21,12 @@ const publicImage = "nginx:stable";
 
 /** The test installs from the package file, and in `npm run test:long` also from a git URL. */
 const ways: readonly Way[] = [
-  { from: "the package file", engine: "cdktn", terraform: "tofu" },
-  ...(isFull ? [{ from: "a git URL", engine: "cdktf", terraform: "terraform" } as const] : []),
+  { from: "the package file", terraform: "tofu" },
+  ...(isFull ? [{ from: "a git URL", terraform: "terraform" } as const] : []),
 ];
 
 interface Way {
   readonly from: string;
-  readonly engine: "cdktf" | "cdktn";
   readonly terraform: "terraform" | "tofu";
 }
 
@@ -54,11 +53,11 @@ describeWith("docker", dockerProbe, "Covey in a new project", () => {
   };
 
   it.each(ways)(
-    "goes from an empty folder to a healthy service, by $from, $engine and $terraform",
+    "goes from an empty folder to a healthy service, by $from and $terraform",
     async (way) => {
-      const { from, engine, terraform } = way;
+      const { from, terraform } = way;
       const user = new NewUser({
-        project: `own-${engine}`,
+        project: `own-${terraform}`,
         programs: await programsFor(way),
         env: {
           ...(await npmOfMachine()),
@@ -67,30 +66,30 @@ describeWith("docker", dockerProbe, "Covey in a new project", () => {
       });
       leave = async () => {
         if ((await user.remains()).length > 0)
-          await user.tries("npx", engine, "destroy", "--auto-approve");
+          await user.tries("npx", "cdktn", "destroy", "--auto-approve");
         user.leave();
       };
       await user.runs("npm", "install", (await sources[from]?.()) ?? "");
-      expect(await user.runs("npx", "covey", "init")).toContain(`npx ${engine} deploy`);
+      expect(await user.runs("npx", "covey", "init")).toContain("npx cdktn deploy");
       await user.runs("npx", "tsc", "--noEmit");
-      await user.runs("npx", engine, "deploy", "--auto-approve");
+      await user.runs("npx", "cdktn", "deploy", "--auto-approve");
       expect(await user.runs("npx", "covey", "status")).toMatch(/VOTERS +3 of 3 alive/);
       expect(await user.runs("npx", "covey", "services")).toMatch(/web +\S+ +running +3 +3 +3/);
-      expect(await user.runs("npx", engine, "diff")).toContain("No changes");
-      await user.runs("npx", engine, "destroy", "--auto-approve");
+      expect(await user.runs("npx", "cdktn", "diff")).toContain("No changes");
+      await user.runs("npx", "cdktn", "destroy", "--auto-approve");
       expect(await user.remains()).toEqual([]);
     },
     1_800_000,
   );
 
   /**
-   * Programs on the user's PATH. With `cdktn`: the Node.js of a release, and Consul. With `cdktf`:
+   * Programs on the user's PATH. With OpenTofu: the Node.js of a release, and Consul. With Terraform:
    * this machine's Node.js, and no Consul, so that the provider has to fetch it.
    */
-  async function programsFor({ engine, terraform }: Way): Promise<Record<string, string>> {
+  async function programsFor({ terraform }: Way): Promise<Record<string, string>> {
     const npm = { npm: programOnPath("npm"), npx: programOnPath("npx") };
     const found = (name: string): string => realpathSync(join(binDir, name));
-    if (engine === "cdktf")
+    if (terraform === "terraform")
       return { ...npm, node: process.execPath, [terraform]: found("terraform") };
     const { program } = await unpackNode(ownPlatform() ?? "linux_amd64", join(work, "node"));
     return { ...npm, node: program, [terraform]: await ensureTofu(), consul: found("consul") };

@@ -1,7 +1,6 @@
 import { defaultImageTable } from "../../constructs/src/systems/default-images";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { attempt, run } from "../../scripts/command";
 import { coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
@@ -25,7 +24,7 @@ const docker = ["-H", `unix://${dockerSocket}`];
 const restic = "restic/restic:0.18.1";
 const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
-export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
+export const engine = "cdktn";
 
 type Substitutions = Readonly<Record<string, string>>;
 

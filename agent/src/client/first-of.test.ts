@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { errorsOf, firstOf, type Attempt } from "./first-of";
 
 const ms = fc.integer({ min: 1, max: 50 });
@@ -9,9 +9,9 @@ const plans = fc.array(fc.record({ takesMs: ms, aloneMs: ms, works: fc.boolean()
 beforeEach(() => jest.useFakeTimers());
 afterEach(() => jest.useRealTimers());
 
-test("the first result wins, each later one is discarded, and only losers are aborted", () =>
-  fc.assert(
-    fc.asyncProperty(plans, async (all) => {
+test("the first result wins, each later one is discarded, and only losers are aborted", async () =>
+  await fc.assert(
+    fc.property(plans, async (all) => {
       const made: { at: number; signal: AbortSignal }[] = [];
       const discarded: number[] = [];
       const attempts = all.map(

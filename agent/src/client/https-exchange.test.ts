@@ -13,7 +13,7 @@ describe("a stream that somebody else gives for a request", () => {
     // A stream like one through a Docker engine. It has two halves, and Node.js reports an error if
     // they are destroyed before they end.
     sent = new PassThrough();
-    stream = Duplex.from({ readable: new PassThrough(), writable: sent });
+    stream = Duplex.from({ readable: new PassThrough(), writable: sent } as never);
     closed = new Promise((resolve) => stream.once("close", resolve));
     patience = new AbortController();
   });

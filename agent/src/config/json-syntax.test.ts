@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findSyntaxFault } from "./json-syntax";
 import { nearest } from "../model/nearest";
 
@@ -21,22 +21,22 @@ describe("where a text stops being JSON", () => {
     expect(fault?.expected).toMatch(expected);
   });
 
-  test("takes every JSON text, however it is indented", () => {
-    fc.assert(
+  test("takes every JSON text, however it is indented", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), fc.nat({ max: 4 }), (value, indent) => {
         expect(findSyntaxFault(JSON.stringify(value, null, indent))).toBeUndefined();
       }),
     );
   });
 
-  test("agrees with JSON.parse on damaged texts", () => {
+  test("agrees with JSON.parse on damaged texts", async () => {
     const damaged = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom("", ",", '"', "{", "]", "x", "\n", "0"))
       .map(
         ([text, at, put]) =>
           text.slice(0, at % (text.length + 1)) + put + text.slice((at % (text.length + 1)) + 1),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, (text) => {
         expect(findSyntaxFault(text) === undefined).toBe(parses(text));
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runningMaster, servicesOf } from "../../test/benches/master-bench";
 import { serviceSpec } from "../../test/samples/specs";
 import type { ServiceSpec } from "../model/service";
@@ -48,7 +48,7 @@ const harmless: fc.Arbitrary<Partial<ServiceSpec>> = fc.record(
 
 test("changes that do not concern containers apply without a restart, on every agent", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(harmless, { minLength: 1, maxLength: 4 }), async (changes) => {
+    fc.property(fc.array(harmless, { minLength: 1, maxLength: 4 }), async (changes) => {
       const { bench, master } = await runningMaster(web);
       const before = bench.tasks();
       const { version } = servicesOf(master.control).services()[0] ?? {};

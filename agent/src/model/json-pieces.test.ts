@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../test/share";
 import { jsonInPieces } from "./json-pieces";
 
-test("the pieces of any object or list make the text of JSON.stringify", () => {
+test("the pieces of any object or list make the text of JSON.stringify", async () => {
   const parts = { withDate: true, stringUnit: "binary" } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.object(parts), fc.array(fc.anything(parts))), (value) => {
       expect([...jsonInPieces(value)].join("")).toBe(JSON.stringify(value));
     }),

@@ -2,7 +2,7 @@ import { VirtualClock } from "../../test/fakes/virtual-clock";
 import { DependencyHealth } from "./dependency-health";
 
 /** Lets pending promises settle. */
-const settle = (): Promise<void> => new Promise(setImmediate);
+const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe("the health of a dependency", () => {
   it("is checked every five seconds, and every second during a fault", async () => {

@@ -11,7 +11,7 @@ export class ProjectFolder {
   /** File contents by absolute path. */
   files: Record<string, string> = {};
   env: Record<string, string> = { PATH: "/bin", HOME: "/home/me", SSH_AUTH_SOCK: "/agent" };
-  nodeVersion = "20.20.2";
+  nodeVersion = "26.15.1";
   system = "linux";
   isRoot = true;
   isInteractive = false;

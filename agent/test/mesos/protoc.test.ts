@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeCall, encodeEvent } from "../../src/compat/mesos/codec";
 import { writeBinary } from "../../src/compat/mesos/wire/binary-writer";
 import { protoFiles } from "../../src/compat/mesos/wire/proto-files";
@@ -63,9 +63,9 @@ describeWith("protoc", protocProbe, "Mesos' messages, against protoc", () => {
 
   it.each(["Call", "Event", "Response"] as const)(
     "any %s of ours comes back from protoc as the same bytes",
-    (name) => {
+    async (name) => {
       const shape = { Call: shapes().call, Event: shapes().event, Response: shapes().response };
-      fc.assert(
+      await fc.assert(
         fc.property(messageOf(shape[name]), (message) => {
           const bytes = writeBinary(shape[name], withSortedMaps(message));
           const text = protoc("decode", name, bytes);
@@ -81,9 +81,9 @@ describeWith("protoc", protocProbe, "Mesos' messages, against protoc", () => {
 
   it.each(["call", "event", "response"] as const)(
     "any %s of the operator API comes back from protoc as the same bytes",
-    (name) => {
+    async (name) => {
       const shape = operatorShapes()[name];
-      fc.assert(
+      await fc.assert(
         fc.property(messageOf(shape), (message) => {
           const bytes = writeBinary(shape, withSortedMaps(message));
           const text = protoc("decode", shape.name, bytes, operatorProto);
@@ -170,7 +170,7 @@ describeWith("protoc", protocProbe, "Mesos' messages, against protoc", () => {
     );
   });
 
-  it("no bytes are read as a call that protoc cannot read", () => {
+  it("no bytes are read as a call that protoc cannot read", async () => {
     const damaged = fc
       .tuple(messageOf(shapes().call), fc.nat(), fc.nat(255))
       .map(([call, at, value]) => {
@@ -179,7 +179,7 @@ describeWith("protoc", protocProbe, "Mesos' messages, against protoc", () => {
         return bytes;
       });
     let refused = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, (bytes) => {
         try {
           protoc("decode", "Call", bytes);

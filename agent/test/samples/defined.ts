@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Field, Fields, StoredOf } from "../../src/model/definition/field";
 import { containerFields } from "../../src/model/task/container";
 

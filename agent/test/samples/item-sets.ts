@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ItemSet } from "../../src/model/sharing/item-set";
 import { normaliseSets } from "../../src/model/sharing/item-set";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Content, Field, Message, ScalarType, Shape } from "../../src/compat/mesos/wire/shape";
 
 /** Any complete message of a shape, as JSON. The deeper it is, the fewer optional fields it has. */

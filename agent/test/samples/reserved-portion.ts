@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Portion } from "../../src/model/sharing/portion";
 import { portion } from "../../src/model/sharing/portion";
 import { itemSets } from "./item-sets";

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { EventHeap } from "../fakes/event-heap";
 
 /** A time to insert; undefined: remove the first. */
 const steps = fc.array(fc.option(fc.integer({ min: 0, max: 20 }), { nil: undefined }));
 
-test("what comes out of the heap is what a sorted list would give", () => {
-  fc.assert(
+test("what comes out of the heap is what a sorted list would give", async () => {
+  await fc.assert(
     fc.property(steps, (wanted) => {
       const heap = new EventHeap<number>();
       const list: { readonly atMs: number; readonly event: number }[] = [];

@@ -45,7 +45,7 @@ const table = {
   },
   nodejs: {
     usedBy: "Ceph's coordinator",
-    image: "node:24.24.0-slim",
+    image: "node:26.15.1-slim",
     platforms: both,
     reviewed: "2026-12-31",
   },

@@ -12,7 +12,7 @@ describe("a stream that is dialled for a request to an engine", () => {
   beforeEach(() => {
     // Node.js reports an error if the halves of a stream are destroyed before they end.
     sent = new PassThrough();
-    stream = Duplex.from({ readable: new PassThrough(), writable: sent });
+    stream = Duplex.from({ readable: new PassThrough(), writable: sent } as never);
     closed = new Promise((resolve) => stream.once("close", resolve));
   });
   afterEach(async () => {

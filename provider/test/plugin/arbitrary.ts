@@ -1,5 +1,5 @@
 /** Random types, values and bytes, for tests of code that reads and writes them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../agent/test/share";
 import { numeric } from "../../src/plugin/values/decimal";
 import { unknown } from "../../src/plugin/values/refinement";

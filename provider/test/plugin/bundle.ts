@@ -15,7 +15,7 @@ export async function bundleProvider(entry: string): Promise<string> {
     bundle: true,
     minify: true,
     platform: "node",
-    target: "node20",
+    target: "node26",
     format: "cjs",
     // Resolves the package's entry point even for files outside this repository.
     alias: { "@covey/provider/plugin": join(__dirname, "../../src/plugin/index.ts") },

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Attribute, Attributes } from "../../src/plugin/schema/attribute";
 import { attributes } from "../../src/plugin/schema/attributes";
 import { blocks } from "../../src/plugin/schema/blocks";

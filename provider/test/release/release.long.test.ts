@@ -256,7 +256,7 @@ resource "covey_node" "n1" {
     const missing = await attempt(launched.program, [], { env: { PATH: "/nowhere" } });
     expect(missing.code).toBe(1);
     expect(missing.stderr).toBe(
-      "terraform-provider-covey needs Node.js 20.19 or newer and finds no 'node': install it, or set COVEY_NODE to the path of one.\n",
+      "terraform-provider-covey needs Node.js 26 or newer and finds no 'node': install it, or set COVEY_NODE to the path of one.\n",
     );
     const old = join(launched.directory, "old.js");
     writeFileSync(
@@ -268,7 +268,7 @@ resource "covey_node" "n1" {
     });
     expect(tooOld.code).toBe(1);
     expect(tooOld.stderr).toMatch(
-      /^terraform-provider-covey needs Node\.js 20\.19 or newer, and .*: install/u,
+      /^terraform-provider-covey needs Node\.js 26 or newer, and .*: install/u,
     );
   });
 });

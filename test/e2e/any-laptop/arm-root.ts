@@ -8,7 +8,9 @@ import { downloadPackage, inScratch } from "../../../scripts/setup-steps/debian-
 export const armRoot = join(cacheDir, "arm");
 export const armNode = join(armRoot, "arm-node.sh");
 
-const libraries = ["libc6", "libstdc++6", "libgcc-s1"].map((name) => `${name}-arm64-cross`);
+const libraries = ["libc6", "libstdc++6", "libgcc-s1", "libatomic1"].map(
+  (name) => `${name}-arm64-cross`,
+);
 
 /** Only unpacks the packages: installing qemu would register it with this machine's kernel. */
 export async function ensureArmRoot(): Promise<void> {

@@ -12,7 +12,7 @@ export async function ensureBullMqImage(): Promise<string> {
     name: "covey-bullmq:1",
     describedIn: [__filename],
     users: [],
-    condaPackages: ["nodejs=24"],
+    condaPackages: ["nodejs=26"],
     files: { [modules]: "/node_modules", [join(__dirname, "bullmq-app.cjs")]: "/app.cjs" },
     instructions: [`ENTRYPOINT ["${condaPrefix}/bin/node", "/app.cjs"]`],
   };

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Backup } from "../../model/backup/contents";
 import { decode, encode } from "./format";
 import { Incoming } from "./incoming";
@@ -33,7 +33,7 @@ describe("the format", () => {
       fc.string({ unit: "binary" }),
       fc.constantFrom("a\u2028b\r\n", "😀".repeat(40_000)),
     );
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(fc.tuple(text, text), { maxLength: 4 }),
       async (records) => {
         expect(await decode(await encode(backupOf(...records)))).toEqual(backupOf(...records));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { LongList } from "./long-list";
 import { rawPairsIn } from "./store/transaction";
@@ -16,16 +16,23 @@ const forms = {
   indented: (pairs: object[]) => JSON.stringify(pairs, undefined, 4),
 };
 
-test.each(Object.entries(forms))("any pieces of a %s answer give its pairs", (_name, write) => {
-  const Key = fc.string({ unit: fc.constantFrom("},{", '"', "\\", "[", "]", "a") });
-  fc.assert(
-    fc.property(fc.array(fc.record({ Key })), fc.integer({ min: 1, max: 90 }), (pairs, length) => {
-      const { text, parsed } = read(write(pairs), length);
-      expect(rawPairsIn({ status: 200, index: 1, text, parsed })).toEqual(pairs);
-    }),
-    { numRuns: someOf(2000) },
-  );
-});
+test.each(Object.entries(forms))(
+  "any pieces of a %s answer give its pairs",
+  async (_name, write) => {
+    const Key = fc.string({ unit: fc.constantFrom("},{", '"', "\\", "[", "]", "a") });
+    await fc.assert(
+      fc.property(
+        fc.array(fc.record({ Key })),
+        fc.integer({ min: 1, max: 90 }),
+        (pairs, length) => {
+          const { text, parsed } = read(write(pairs), length);
+          expect(rawPairsIn({ status: 200, index: 1, text, parsed })).toEqual(pairs);
+        },
+      ),
+      { numRuns: someOf(2000) },
+    );
+  },
+);
 
 test.each([forms.listing, forms.transaction])("little is left to parse at the end", (write) => {
   const text = write(Array.from({ length: 100_000 }, (_, index) => ({ Key: `job-${index}` })));

@@ -44,8 +44,8 @@ const taskSpec: fc.Arbitrary<TaskSpec> = fc.record({
 });
 
 describe("a task's spec", () => {
-  it("comes back whole from the container's label and environment", () => {
-    fc.assert(
+  it("comes back whole from the container's label and environment", async () => {
+    await fc.assert(
       fc.property(taskSpec, (spec) => {
         const { Env } = createOptions(spec, place);
         const read = decodeSpec(encodeSpec(spec), ["PATH=/bin", ...(Env ?? [])]);
@@ -122,8 +122,8 @@ describe("a container's environment", () => {
 });
 
 describe("a container on the host's network", () => {
-  it("publishes nothing", () => {
-    fc.assert(
+  it("publishes nothing", async () => {
+    await fc.assert(
       fc.property(taskSpec, (spec) => {
         const { HostConfig } = createOptions({ ...spec, network: "host" }, place);
         expect(HostConfig).toMatchObject({ NetworkMode: "host", PortBindings: {} });
@@ -200,7 +200,7 @@ describe("what the engine says", () => {
 describe("lines of a stream", () => {
   it("are the same however the bytes arrive", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.stringMatching(/^[a-zäöü€]{1,9}$/)),
         fc.integer({ min: 1, max: 7 }),
         async (lines, size) => {

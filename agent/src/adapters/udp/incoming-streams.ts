@@ -78,7 +78,7 @@ export class IncomingStreams {
       end("timed-out");
       socket.destroy();
     });
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       // The sender goes on after its one packet.
       if (over) {
         socket.destroy();

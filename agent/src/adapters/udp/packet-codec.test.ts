@@ -1,5 +1,5 @@
 import { decode, encode } from "@msgpack/msgpack";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MasterRecord, MemberRecord } from "../../model/mesh/member";
 import type {
   ElectionMessage,
@@ -126,8 +126,8 @@ function withLater(data: unknown, more: readonly unknown[]): unknown[] {
 }
 
 describe("packet codec", () => {
-  it("decodes every packet as it was", () => {
-    fc.assert(
+  it("decodes every packet as it was", async () => {
+    await fc.assert(
       fc.property(anyPacket, (packet) => {
         expect(decodePacket(encodePacket(packet))).toEqual(packet);
       }),
@@ -135,8 +135,8 @@ describe("packet codec", () => {
     );
   });
 
-  it.each([0, 1, 80, 81, 5001])("brings back a state of %i members, whole", (length) => {
-    const [one] = fc.sample(update, { seed: 1, numRuns: 1 }) as [MemberUpdate];
+  it.each([0, 1, 80, 81, 5001])("brings back a state of %i members, whole", async (length) => {
+    const [one] = (await fc.sample(update, { seed: 1, numRuns: 1 })) as [MemberUpdate];
     const updates = Array.from({ length }, (_, incarnation) => ({ ...one, incarnation }));
     const packet: MeshPacket = { from: "a", membership: { kind: "state", updates } };
     expect(decodePacket(encodePacket(packet))).toEqual(packet);
@@ -148,8 +148,8 @@ describe("packet codec", () => {
     expect(decodePacket(heads)).toBeUndefined();
   });
 
-  it("does not throw on any bytes", () => {
-    fc.assert(
+  it("does not throw on any bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
         expect(() => decodePacket(bytes)).not.toThrow();
       }),
@@ -157,9 +157,9 @@ describe("packet codec", () => {
     );
   });
 
-  it("drops a damaged packet, or reads another valid one", () => {
+  it("drops a damaged packet, or reads another valid one", async () => {
     const damage = fc.tuple(anyPacket, fc.nat(), fc.integer({ min: 1, max: 255 }), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(damage, ([packet, at, bits, truncate]) => {
         const bytes = Uint8Array.from(encodePacket(packet));
         const place = at % bytes.length;
@@ -175,7 +175,7 @@ describe("packet codec", () => {
     );
   });
 
-  it("ignores fields that a later version appends to any list", () => {
+  it("ignores fields that a later version appends to any list", async () => {
     const later = fc.array(
       fc.letrec((tie) => ({
         value: fc.oneof(
@@ -189,7 +189,7 @@ describe("packet codec", () => {
       })).value,
       { minLength: 1, maxLength: 4 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anyPacket, later, (packet, more) => {
         const data = withLater(decode(encodePacket(packet)), more);
         expect(decodePacket(encode(data))).toEqual(packet);
@@ -198,10 +198,10 @@ describe("packet codec", () => {
     );
   });
 
-  it("drops a message of a later kind, and takes the rest of its packet", () => {
+  it("drops a message of a later kind, and takes the rest of its packet", async () => {
     const kind = fc.integer({ min: 7, max: 2 ** 48 });
     const fields = fc.array(fc.oneof(fc.integer(), fc.string(), fc.constant(null)));
-    fc.assert(
+    await fc.assert(
       fc.property(anyPacket, kind, fields, ({ from, gossip, master: current }, later, values) => {
         const rest = { from, ...(gossip && { gossip }), ...(current && { master: current }) };
         const data = decode(encodePacket(rest)) as unknown[];

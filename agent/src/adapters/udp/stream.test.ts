@@ -2,7 +2,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Server, Socket } from "node:net";
 import { connect, createServer } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Endpoint } from "../../model/mesh/endpoint";
 import type { MemberUpdate, MeshPacket, MeshPath } from "../../model/mesh/mesh-message";
 import type { DropCause } from "./drops";
@@ -77,7 +77,7 @@ async function server(work: (socket: Socket) => void): Promise<Server & { endpoi
 async function recorded(from: MeshSockets): Promise<Buffer> {
   const chunks: Buffer[] = [];
   const wire = await server((socket) => {
-    socket.on("data", (chunk) => chunks.push(chunk));
+    socket.on("data", (chunk: Buffer) => chunks.push(chunk));
     socket.on("end", () => wire.emit("recorded"));
   });
   from.sendStream(wire.endpoint, packet);
@@ -263,9 +263,9 @@ describe("frame", () => {
     return at.slice(1).map((end, index) => reader.take(bytes.subarray(at[index], end)));
   };
 
-  it("is assembled from pieces of any size", () => {
+  it("is assembled from pieces of any size", async () => {
     const sealed = fc.uint8Array({ minLength: 51, maxLength: 3000 });
-    fc.assert(
+    await fc.assert(
       fc.property(sealed, fc.array(fc.nat(), { maxLength: 20 }), (content, cuts) => {
         const all = steps(writeFrame(content), cuts);
         expect(all.at(-1)).toEqual({ kind: "whole", sealed: Buffer.from(content) });
@@ -274,8 +274,8 @@ describe("frame", () => {
     );
   });
 
-  it("is never longer than it announces, nor than the limit", () => {
-    fc.assert(
+  it("is never longer than it announces, nor than the limit", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 4, maxLength: 200 }), (bytes) => {
         const [step] = steps(Buffer.from(bytes), []);
         const length = Buffer.from(bytes).readUInt32BE(0);

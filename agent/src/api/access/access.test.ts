@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { mayIn, rights, type Principal } from "../../model/principal";
 import type { KnownPrincipals } from "./access";
 import { principalAccess, wholeAccess } from "./access";
@@ -27,9 +27,9 @@ describe("a right in a role", () => {
     expect(mayIn(spark, right, role)).toBe(may);
   });
 
-  test("that is granted for all roles applies to each", () => {
+  test("that is granted for all roles applies to each", async () => {
     const role = fc.stringMatching(/^[a-z]{1,5}(\/[a-z]{1,5}){0,3}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(role, fc.constantFrom(...rights), (where, right) => {
         expect(mayIn({ ...spark, rights: { [right]: ["/"] } }, right, where)).toBe(true);
         expect(mayIn({ ...spark, rights: {} }, right, where)).toBe(false);

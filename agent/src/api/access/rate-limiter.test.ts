@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { RateLimiter } from "./rate-limiter";
 
 test("calls beyond the rate wait for their turn, and more than may wait are refused", () => {
@@ -22,9 +22,9 @@ test("no call waits longer than ten seconds, whatever the queue", () => {
   expect(pace.take(rate, 0)).toEqual({ kind: "refused", retryMs: 10_000 });
 });
 
-test("two calls are never closer together than the rate allows", () => {
+test("two calls are never closer together than the rate allows", async () => {
   const gaps = fc.array(fc.nat({ max: 500 }), { minLength: 2, maxLength: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(gaps, fc.integer({ min: 1, max: 100 }), (pauses, callsPerSecond) => {
       const pace = new RateLimiter();
       let nowMs = 0;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { containerOptions } from "../../../test/samples/defined";
 import { itemSets } from "../../../test/samples/item-sets";
 import { reservedPortion } from "../../../test/samples/reserved-portion";
@@ -179,8 +179,8 @@ const masterMessage: fc.Arbitrary<MasterMessage> = fc.oneof(
   fc.record({ kind: fc.constant("reserved" as const), term, reserved: nodeReserved }),
 );
 
-test("what an agent sends is what the master receives", () => {
-  fc.assert(
+test("what an agent sends is what the master receives", async () => {
+  await fc.assert(
     fc.property(agentMessage, (message) => {
       const bytes = attachMethod.requestSerialize(message);
       expect(attachMethod.requestDeserialize(bytes)).toEqual(message);
@@ -188,8 +188,8 @@ test("what an agent sends is what the master receives", () => {
   );
 });
 
-test("what the master sends is what an agent receives", () => {
-  fc.assert(
+test("what the master sends is what an agent receives", async () => {
+  await fc.assert(
     fc.property(masterMessage, (message) => {
       const bytes = attachMethod.responseSerialize(message);
       expect(attachMethod.responseDeserialize(bytes)).toEqual(message);
@@ -197,9 +197,9 @@ test("what the master sends is what an agent receives", () => {
   );
 });
 
-test("what a task is provided with goes to its agent, and never comes back", () => {
-  const [sample] = fc.sample(taskSpec, 1);
-  const [status] = fc.sample(taskStatus, 1);
+test("what a task is provided with goes to its agent, and never comes back", async () => {
+  const [sample] = await fc.sample(taskSpec, { numRuns: 1 });
+  const [status] = await fc.sample(taskStatus, { numRuns: 1 });
   const provision: TaskSpec["provision"] = {
     pull: "always",
     registryAuth: { username: "u", password: { value: "p", digest: "d" } },
@@ -232,9 +232,9 @@ test("what a task is provided with goes to its agent, and never comes back", () 
   expect(back).toEqual({ ...report, spec: sample });
 });
 
-test("undefined, empty, zero and false stay four different things", () => {
-  const [status] = fc.sample(taskStatus, 1);
-  const [spec] = fc.sample(taskSpec, 1);
+test("undefined, empty, zero and false stay four different things", async () => {
+  const [status] = await fc.sample(taskStatus, { numRuns: 1 });
+  const [spec] = await fc.sample(taskSpec, { numRuns: 1 });
   const message: AgentMessage = {
     kind: "status",
     status: { ...status!, exitCode: 0, healthy: false, containerId: undefined, reason: undefined },
@@ -248,8 +248,8 @@ test("undefined, empty, zero and false stay four different things", () => {
   });
 });
 
-test("arbitrary bytes are a message or a WireError, never a crash", () => {
-  fc.assert(
+test("arbitrary bytes are a message or a WireError, never a crash", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const received = attachMethod.requestDeserialize(Buffer.from(bytes));
       expect(received instanceof WireError || typeof received.kind === "string").toBe(true);
@@ -290,9 +290,9 @@ test("an agent of a version without sets has none, and so have its tasks", () =>
   });
 });
 
-test("a reason of a newer version is left out, the status stays", () => {
-  const [status] = fc.sample(taskStatus, 1);
-  const [spec] = fc.sample(taskSpec, 1);
+test("a reason of a newer version is left out, the status stays", async () => {
+  const [status] = await fc.sample(taskStatus, { numRuns: 1 });
+  const [spec] = await fc.sample(taskSpec, { numRuns: 1 });
   const sent = { ...status!, reason: "eaten-by-a-grue" as TaskReason };
   const bytes = attachMethod.requestSerialize({ kind: "status", status: sent, spec: spec! });
   expect(attachMethod.requestDeserialize(bytes)).toMatchObject({

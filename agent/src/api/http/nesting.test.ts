@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isNestedDeeper } from "./nesting";
 
 function depthOf(value: unknown): number {
@@ -6,9 +6,9 @@ function depthOf(value: unknown): number {
   return 1 + Math.max(0, ...Object.values(value).map(depthOf));
 }
 
-it("finds the depth that the parsed value has, whatever its strings contain", () => {
+it("finds the depth that the parsed value has, whatever its strings contain", async () => {
   const tricky = fc.string({ unit: fc.constantFrom("[", "]", "{", "}", '"', "\\", "a") });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(tricky, fc.jsonValue(), tricky), (value) => {
       const [text, depth] = [JSON.stringify(value), depthOf(value)];
       expect([isNestedDeeper(text, depth - 1), isNestedDeeper(text, depth)]).toEqual([true, false]);

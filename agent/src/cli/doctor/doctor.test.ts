@@ -106,7 +106,7 @@ test("old tools and a stopped Docker are named", () => {
     throw Object.assign(new Error("exit 1"), { stderr: "Cannot connect to the Docker daemon" });
   };
   expect(checkTools({ ...processTerminal, env: {}, outputOf }, "20.9.0", true)).toMatchObject([
-    { status: "error", message: "Node.js 20.9.0 is too old: install 20.19.0 or newer" },
+    { status: "error", message: "Node.js 20.9.0 is too old: install 26.0.0 or newer" },
     { status: "error", message: "Terraform 1.5.7 is too old: install 1.8.0 or newer" },
     { status: "warning", check: "docker" },
   ]);

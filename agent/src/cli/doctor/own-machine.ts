@@ -6,7 +6,7 @@ import { isOlder } from "../../model/node/version-order";
 import type { Question } from "../question";
 import type { Terminal } from "../terminal";
 
-const oldest = { nodeJs: "20.19.0", terraform: "1.8.0" } as const;
+const oldest = { nodeJs: "26.0.0", terraform: "1.8.0" } as const;
 
 type Verdict = Omit<CheckResult, "check">;
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Exposed, stageOf } from "./dockerfile";
 
 function exposedBy(text: string): Exposed {
@@ -77,8 +77,8 @@ function saved(instructions: readonly string[][], how: Made<typeof spelling>): s
   return (how.encoding === "utf16be" ? bytes.swap16() : bytes).toString();
 }
 
-test("the last stage has its own ports and those of its bases, however the file is spelled", () => {
-  fc.assert(
+test("the last stage has its own ports and those of its bases, however the file is spelled", async () => {
+  await fc.assert(
     fc.property(fc.array(stage, { minLength: 1, maxLength: 4 }), spelling, (stages, how) => {
       const inherited = (index: number): string[] => {
         const { base, ports } = stages[index]!;

@@ -15,7 +15,7 @@ describe("in an empty folder", () => {
     expect(code).toBe(0);
     expect(folder.names.sort()).toEqual(written);
     expect(folder.text("main.ts")).toBe(`import { Cluster, Host } from "covey";
-import { App, TerraformStack } from "cdktf";
+import { App, TerraformStack } from "cdktn";
 
 const app = new App();
 const stack = new TerraformStack(app, "my-shop");
@@ -39,7 +39,7 @@ cluster.addService("web", {
 app.synth();
 `);
     expect(folder.ran).toEqual(["npm install --no-audit --no-fund"]);
-    expect(out).toMatch(/\nNext: npx cdktf deploy\n +npx covey status\n +npx covey console\n/);
+    expect(out).toMatch(/\nNext: npx cdktn deploy\n +npx covey status\n +npx covey console\n/);
     expect(out).toContain("The console will be at https://10.0.0.1:7440/console\n");
   });
 
@@ -83,13 +83,9 @@ app.synth();
   });
 
   test.each([
-    ["20.20.2", [], "cdktf"],
-    ["22.18.0", [], "cdktf"],
-    ["22.19.0", [], "cdktn"],
-    ["24.1.0", [], "cdktn"],
-    ["22.19.0", ["--engine", "cdktf"], "cdktf"],
-  ])("on Node.js %s with %j it is a project of %s", async (version, options, engine) => {
-    folder.nodeVersion = version;
+    [[], "cdktn"],
+    [["--engine", "cdktf"], "cdktf"],
+  ])("with %j it is a project of %s", async (options, engine) => {
     const { out } = await folder.init(...options);
     expect(out).toContain(`npx ${engine} deploy`);
     expect(folder.text("main.ts")).toContain(`from "${engine}"`);
@@ -112,7 +108,7 @@ app.synth();
     folder.exitCode = 1;
     const { code, error } = await folder.init();
     expect(code).toBe(1);
-    expect(error).toMatch(/not installed.*run: npm install .* && npx cdktf deploy/);
+    expect(error).toMatch(/not installed.*run: npm install .* && npx cdktn deploy/);
     expect(folder.names.sort()).toEqual(written);
   });
 
@@ -126,7 +122,7 @@ app.synth();
     delete folder.files["/bin/terraform"];
     expect((await folder.init()).out).toMatch(/needs Terraform .* neither is on PATH/);
     folder.files["/bin/tofu"] = "";
-    expect((await folder.init()).out).toContain("TERRAFORM_BINARY_NAME=tofu npx cdktf deploy");
+    expect((await folder.init()).out).toContain("TERRAFORM_BINARY_NAME=tofu npx cdktn deploy");
   });
 });
 
@@ -200,7 +196,7 @@ describe("in a project that exists", () => {
   test("a second time changes nothing", async () => {
     await folder.init(...hosts);
     const before = { ...folder.files };
-    for (const name of ["cdktf", "constructs", "cdktf-cli", "tsx", "typescript", "@types/node"])
+    for (const name of ["cdktn", "constructs", "cdktn-cli", "tsx", "typescript", "@types/node"])
       folder.put(`node_modules/${name}/package.json`, "{}");
     const { code, out } = await folder.init(...hosts);
     expect(code).toBe(0);
@@ -237,7 +233,7 @@ describe("in a project that exists", () => {
     folder.env["npm_config_user_agent"] = "pnpm/12.31.0 npm/? node/v20.20.2";
     folder.put(`${up}pnpm-workspace.yaml`, "allowBuilds:\n  esbuild: true\n");
     const before = { ...folder.files };
-    const { out } = await folder.init();
+    const { out } = await folder.init("--engine", "cdktf");
     expect(folder.files).toMatchObject(before);
     expect(folder.names.includes("pnpm-workspace.yaml")).toBe(up === "");
     expect(out).toContain(`\n${up}pnpm-workspace.yaml is unchanged`);

@@ -38,7 +38,7 @@ export function registerInit(command: Command, world: World): void {
     .addOption(
       new Option(
         "--engine <name>",
-        "the CDK engine; default: the project's, or else the one that fits this Node.js",
+        "the CDK engine; default: the project's, or else cdktn",
       ).choices(["cdktf", "cdktn"]),
     )
     .option("--domain <name>", "serve the web service by HTTPS at this domain")
@@ -109,7 +109,7 @@ function repositoryIn(text: string): string {
 }
 
 function lookAround(terminal: Terminal, workbench: Workbench): Surroundings {
-  const { exists, nodeVersion, system, isRoot } = workbench;
+  const { exists, system, isRoot } = workbench;
   const { folder, env } = terminal;
   const path = (env["PATH"] ?? "").split(delimiter);
   return {
@@ -123,7 +123,6 @@ function lookAround(terminal: Terminal, workbench: Workbench): Surroundings {
     system,
     isRoot,
     hasDocker: exists("/var/run/docker.sock"),
-    nodeVersion,
     userAgent: env["npm_config_user_agent"],
     terraform: (["terraform", "tofu"] as const).find((tool) =>
       path.some((one) => exists(join(one, tool))),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { addMembers } from "./json-members";
 
 const packageName = fc.stringMatching(/^[a-z@/"\\{}[\]:,-]{1,12}$/);
@@ -15,8 +15,8 @@ const manifest = fc.record(
 );
 const indent = fc.constantFrom("", " ", "  ", "    ", "\t");
 
-test("what is added is there, all else means what it did, and no line of the user's is lost", () => {
-  fc.assert(
+test("what is added is there, all else means what it did, and no line of the user's is lost", async () => {
+  await fc.assert(
     fc.property(manifest, indent, fc.boolean(), versions, (before, space, isDos, added) => {
       const newline = isDos ? "\r\n" : "\n";
       const text = `${JSON.stringify(before, undefined, space)}\n`.replaceAll("\n", newline);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nameSchema } from "../../contract/index";
 import { labelOf } from "./name";
 
@@ -13,8 +13,8 @@ test.each([
   expect(labelOf(folder)).toBe(expected);
 });
 
-test("whatever a folder is called, a cluster may be called that", () => {
-  fc.assert(
+test("whatever a folder is called, a cluster may be called that", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (folder) => {
       expect(nameSchema.safeParse(labelOf(folder)).success).toBe(true);
     }),

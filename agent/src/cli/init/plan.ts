@@ -11,7 +11,7 @@ import { planPnpmBuilds } from "./pnpm-builds";
 import { consoleOf, hasTcpPort, type Wish } from "./program";
 import { settingsFiles } from "./settings";
 import type { Step, Surroundings } from "./surroundings";
-import { engineRemark, packageManagerOf, packagesOf, runsCdktn, type Engine } from "./toolchain";
+import { engineRemarks, packageManagerOf, packagesOf, type Engine } from "./toolchain";
 
 export interface InitOptions {
   /** Empty: three nodes on the machine that deploys. */
@@ -48,7 +48,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     text === undefined
       ? Manifest.create(name)
       : Manifest.parse(text, join(around.folder, "package.json"));
-  const engine = engineOf(before, options.engine, around.nodeVersion);
+  const engine = engineOf(before, options.engine);
   const wish: Wish = {
     name,
     engine,
@@ -120,13 +120,13 @@ function warningOfPackages(app: OwnApp, before: Manifest, engine: Engine): strin
   ];
 }
 
-function engineOf(manifest: Manifest, wanted: Engine | undefined, nodeVersion: string): Engine {
+function engineOf(manifest: Manifest, wanted: Engine | undefined): Engine {
   const own = (["cdktn", "cdktf"] as const).find((engine) => manifest.has(engine));
   if (own !== undefined && wanted !== undefined && own !== wanted)
     throw new UsageError(
       `--engine ${wanted}: this project's package.json has ${own}, and a program can use only one engine. Leave the option out to keep ${own}; to switch, replace ${own} and ${own}-cli by ${wanted} and ${wanted}-cli in package.json and in the program's imports`,
     );
-  return own ?? wanted ?? (runsCdktn(nodeVersion) ? "cdktn" : "cdktf");
+  return own ?? wanted ?? "cdktn";
 }
 
 function planManifest(before: Manifest, text: string | undefined, engine: Engine): Step {
@@ -141,7 +141,7 @@ function planManifest(before: Manifest, text: string | undefined, engine: Engine
 }
 
 function remarks(around: Surroundings, manifest: Manifest, engine: Engine): Step {
-  const remark = engineRemark(engine, around.nodeVersion);
+  const remark = engineRemarks[engine];
   const lines = [
     ...(remark === undefined ? [] : [`note: ${remark}`]),
     // npm installs it into a parent folder where this folder had no package.json yet; from there it

@@ -35,7 +35,7 @@ function engineSettings({ run, program, projectId }: Wanted): string {
 
 const typescriptSettings = `{
   "compilerOptions": {
-    "target": "es2022",
+    "target": "es2025",
     "module": "nodenext",
     "types": ["node"],
     "strict": true,

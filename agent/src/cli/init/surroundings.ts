@@ -16,8 +16,6 @@ export interface Surroundings {
   readonly system: string;
   readonly isRoot: boolean;
   readonly hasDocker: boolean;
-  /** Version, for example `22.19.0`. */
-  readonly nodeVersion: string;
   /** As a package manager describes itself to the programs that it runs. */
   readonly userAgent: string | undefined;
   /** The program on PATH; undefined: neither. */

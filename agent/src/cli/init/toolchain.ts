@@ -10,41 +10,23 @@ interface Packages {
 /** A range that both engines allow, so that a project can switch. */
 const constructs = ">=10.6.0 <10.8.0";
 /** TypeScript 7 has no API for programs, which the engines' own tools still need. */
-const tools = { tsx: "^4.20.0", typescript: "^6.0.0" };
+const tools = { "@types/node": "^26.0.0", tsx: "^4.20.0", typescript: "^6.0.0" };
 
 export const packagesOf: Readonly<Record<Engine, Packages>> = {
   cdktf: {
     dependencies: { cdktf: "^0.21.0", constructs },
-    devDependencies: { "@types/node": "^20.19.0", "cdktf-cli": "^0.21.0", ...tools },
+    devDependencies: { "cdktf-cli": "^0.21.0", ...tools },
   },
   cdktn: {
     dependencies: { cdktn: "^0.24.0", constructs },
-    devDependencies: { "@types/node": "^22.19.0", "cdktn-cli": "^0.24.0", ...tools },
+    devDependencies: { "cdktn-cli": "^0.24.0", ...tools },
   },
 };
 
-/** The oldest Node.js that runs cdktn-cli. */
-const cdktnNode = [22, 19] as const;
-/**
- * The newest Node.js for which cdktf-cli has a prebuilt binary; later ones need a compiler during
- * installation.
- */
-const cdktfNodeMajor = 22;
-
-/** @param version such as `22.19.0` */
-export function runsCdktn(version: string): boolean {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  return major > cdktnNode[0] || (major === cdktnNode[0] && minor >= cdktnNode[1]);
-}
-
-/** A warning about this engine with this Node.js; undefined: they work together. */
-export function engineRemark(engine: Engine, version: string): string | undefined {
-  if (engine === "cdktn" && !runsCdktn(version))
-    return `cdktn-cli needs Node.js ${cdktnNode.join(".")} or newer, and this is ${version}`;
-  if (engine === "cdktf" && Number(version.split(".")[0]) > cdktfNodeMajor)
-    return `cdktf-cli supports Node.js up to ${cdktfNodeMajor}, and this is ${version}: it may not install. cdktn-cli runs the same program`;
-  return undefined;
-}
+export const engineRemarks: Readonly<Partial<Record<Engine, string>>> = {
+  cdktf:
+    "cdktf-cli has a native part that is built only for Node.js up to 22, so it may not install. cdktn-cli runs the same program",
+};
 
 export interface PackageManager {
   readonly install: readonly string[];
@@ -69,7 +51,7 @@ const lockFiles: Readonly<Record<string, string>> = {
 /**
  * The package manager whose lock file is here, or else the one that runs this command.
  * @param userAgent as package managers describe themselves to the programs that they run:
- * `pnpm/10.1.0 npm/? node/v22.19.0`
+ * `pnpm/10.1.0 npm/? node/v26.15.1`
  */
 export function packageManagerOf(
   names: readonly string[],

@@ -9,7 +9,7 @@ import { runSsh, type SshOptions, type SshResult } from "./addresses/run-ssh";
 
 /** The parts of the machine that `covey init` needs beyond a terminal. */
 export interface Workbench {
-  /** Version of Node.js, for example `22.19.0`. */
+  /** Version of Node.js, for example `26.15.1`. */
   readonly nodeVersion: string;
   /** As `process.platform`. */
   readonly system: string;

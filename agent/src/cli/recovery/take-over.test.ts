@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { UsageError } from "../usage-error";
 import { changes, isOfCovey, strayClusters, takeOver } from "./take-over";
@@ -29,7 +29,7 @@ function applied(all: readonly Change[], needed: readonly Change[] = []): readon
   return made;
 }
 
-test("a recovery adds all of Covey's missing resources and does nothing else, or refuses", () => {
+test("a recovery adds all of Covey's missing resources and does nothing else, or refuses", async () => {
   const actions = fc.constantFrom(
     "create",
     "create",
@@ -53,7 +53,7 @@ test("a recovery adds all of Covey's missing resources and does nothing else, or
       }
     },
   );
-  fc.assert(property, { numRuns: someOf(1000) });
+  await fc.assert(property, { numRuns: someOf(1000) });
 });
 
 test("another provider's resource is left out, and named if Covey's depend on it", () => {

@@ -1,5 +1,5 @@
 import { createHmac, generateKeyPairSync, randomBytes } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseHostKey } from "./host-key-check";
 import { hostKeyFingerprint, judgeHostKey, knownKeyTypes, parseKnownHosts } from "./known-hosts";
 
@@ -82,8 +82,8 @@ describe("known_hosts", () => {
     expect(knownKeyTypes(parseKnownHosts(text), "node1", 22)).toEqual(["ssh-ed25519", "ssh-rsa"]);
   });
 
-  test("is read whatever is in it, and trusts nothing by accident", () => {
-    fc.assert(
+  test("is read whatever is in it, and trusts nothing by accident", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", maxLength: 400 }), (text) => {
         expect(judge(text)).toBe("unknown");
       }),

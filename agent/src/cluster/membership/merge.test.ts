@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MemberUpdate } from "../../model/mesh/mesh-message";
 import { Awareness } from "./awareness";
 import { MemberTable } from "./member-table";
@@ -24,7 +24,7 @@ function expiry(suspicions: Suspicions): number {
 }
 
 describe("merge", () => {
-  it("ends with the same claim in whatever order, and however often, claims arrive", () => {
+  it("ends with the same claim in whatever order, and however often, claims arrive", async () => {
     const shuffled = fc.array(anyClaim, { minLength: 1, maxLength: 12 }).chain((claims) =>
       fc.tuple(
         fc.constant(claims),
@@ -40,7 +40,7 @@ describe("merge", () => {
       for (const one of claims) table.merge(one, 0);
       return table.updateOf("m");
     };
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([claims, mixed]) => expect(last(mixed)).toEqual(last(claims))),
     );
   });

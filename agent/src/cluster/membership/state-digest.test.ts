@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MemberUpdate } from "../../model/mesh/mesh-message";
 import { MemberTable } from "./member-table";
 import { bucketOf, StateDigest } from "./state-digest";
@@ -21,8 +21,8 @@ const anyClaim = fc
   .map(([status, name, incarnation]) => claim(status, name, incarnation));
 
 describe("state digest", () => {
-  it("depends only on the present members, not on the history", () => {
-    fc.assert(
+  it("depends only on the present members, not on the history", async () => {
+    await fc.assert(
       fc.property(fc.array(anyClaim, { maxLength: 30 }), (claims) => {
         const table = new MemberTable(4);
         claims.forEach((one, at) => table.merge(one, at));

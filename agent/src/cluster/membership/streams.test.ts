@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MemberRecord } from "../../model/mesh/member";
 import type { MemberUpdate, MembershipMessage, MeshPath } from "../../model/mesh/mesh-message";
 import type { MembershipEffect } from "./membership";
@@ -210,8 +210,8 @@ describe("state exchange", () => {
     { maxLength: 30 },
   );
 
-  it("by stream makes both sides know the same", () => {
-    fc.assert(
+  it("by stream makes both sides know the same", async () => {
+    await fc.assert(
       fc.property(claims, claims, (x, y) => {
         const { views, sent } = exchange({ x, y }, ["stream"]);
         expect(views[0]).toEqual(views[1]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { type Expression, nameOf, type Value } from "../../contract/text/typescript";
 import { maskedCommand } from "./masked-command";
@@ -58,8 +58,8 @@ const forms = [
 ];
 const password = fc.stringMatching(/^[g-z][A-Z][\w!%+.*#-]{4,20}$/);
 
-it.each(forms)("finds exactly the password in %j", (form) => {
-  for (const one of fc.sample(password, { ...runs, numRuns: 30 }))
+it.each(forms)("finds exactly the password in %j", async (form) => {
+  for (const one of await fc.sample(password, { ...runs, numRuns: 30 }))
     expect(found(form.replaceAll("§", one))).toEqual(form.match(/§/g)?.fill(one));
 });
 
@@ -111,13 +111,13 @@ class Resolving extends Program {
   }
 }
 
-it("gives the container the same words as before", () => {
+it("gives the container the same words as before", async () => {
   const piece = fc.oneof(
     fc.constantFrom(...forms),
     fc.constantFrom("mysql", "-p", "--token", "§", ...Array.from(" \n\"'\\$;=😀")),
   );
   const command = fc.array(fc.string({ unit: piece, maxLength: 4 }));
-  fc.assert(
+  await fc.assert(
     fc.property(command, password, (given, one) => {
       const words = given.map((word) => word.replaceAll("§", one));
       const program = new Resolving("add");
@@ -128,9 +128,9 @@ it("gives the container the same words as before", () => {
   );
 });
 
-it("finds known passwords as a plain search does", () => {
+it("finds known passwords as a plain search does", async () => {
   const similar = fc.stringMatching(/^A{7}[AB]{1,4}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(similar, { minLength: 1 }), fc.array(similar), (known, pieces) => {
       const search = new RegExp(known.toSorted((a, b) => b.length - a.length).join("|"), "g");
       expect(found(pieces.join(""), known)).toEqual(pieces.join("").match(search) ?? []);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { image, imported } from "../../../test/samples/compose-project";
 import { marathonProgram } from "./marathon/marathon-program";
 
@@ -33,7 +33,7 @@ describe("names of a compose project", () => {
     ["h_1", ""],
   ] as const;
 
-  it("do not depend on the order, and a further service takes no other's volume", () => {
+  it("do not depend on the order, and a further service takes no other's volume", async () => {
     const property = fc.property(fc.shuffledSubarray([...all], { minLength: 2 }), (some) => {
       const [before, after] = [namesOf(some.slice(1)), namesOf(some)];
       expect(namesOf(some.toReversed())).toEqual(after);
@@ -42,7 +42,7 @@ describe("names of a compose project", () => {
       for (const [name, { volume }] of Object.entries(before))
         expect([name, undefined]).toContain(owners.get(volume));
     });
-    fc.assert(property, { seed: 85, numRuns: 30 });
+    await fc.assert(property, { seed: 85, numRuns: 30 });
   });
 
   it("stay plain where they are unambiguous", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { JobsBench } from "../../../test/benches/jobs-bench";
 import { servicesOf } from "../../../test/benches/master-bench";
 import { serviceSchema, toServiceSpec } from "../../contract/index";
@@ -163,7 +163,7 @@ describe("an app", () => {
       },
       { requiredKeys: [] },
     );
-    const property = fc.asyncProperty(network, keys, async (ports, more) => {
+    const property = fc.property(network, keys, async (ports, more) => {
       const posted = JSON.parse(JSON.stringify(app("/a/b", { ...ports, ...more }))) as object;
       await done("PUT apps/a/b", posted);
       const [first, tasks] = [await shown("/a/b"), bench.tasks()];

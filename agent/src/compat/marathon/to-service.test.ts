@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { serviceSchema } from "../../contract/index";
 import { InvalidDefinition, readApp } from "./definition";
 import { flatten } from "./groups";
@@ -106,7 +106,7 @@ it("one instance that writes to its node and allows no overlap is exclusive", ()
   expect(translated({ upgradeStrategy }).service.exclusive).toBeUndefined();
 });
 
-it("every id gives a valid name", () => {
+it("every id gives a valid name", async () => {
   const part = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?(\.[a-z0-9])?$/);
   const property = fc.property(
     fc.array(fc.oneof(part, fc.constant("consul")), { minLength: 1 }),
@@ -115,10 +115,10 @@ it("every id gives a valid name", () => {
       expect(serviceSchema.safeParse({ name, image: "a" }).success).toBe(true);
     },
   );
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });
 
-it("any JSON under any key is translated, or refused with its path", () => {
+it("any JSON under any key is translated, or refused with its path", async () => {
   const keys = fc.constantFrom(
     ...Object.keys(readApp({ id: "a", cmd: "a" }).posted),
     "container",
@@ -133,7 +133,7 @@ it("any JSON under any key is translated, or refused with its path", () => {
       expect(error).toBeInstanceOf(InvalidDefinition);
     }
   });
-  fc.assert(property, { ...seeded, numRuns: 2000 });
+  await fc.assert(property, { ...seeded, numRuns: 2000 });
 });
 
 describe("a group", () => {

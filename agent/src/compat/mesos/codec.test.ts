@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { messageOf } from "../../../test/samples/mesos-messages";
 import { decodeCall, encodeEvent } from "./codec";
 import type { MediaType } from "./codec";
@@ -61,8 +61,8 @@ const damaged = (type: MediaType): fc.Arbitrary<Buffer> =>
     );
 
 describe.each<MediaType>([json, binary])("a call as %s", (type) => {
-  it("comes back as it was", () => {
-    fc.assert(
+  it("comes back as it was", async () => {
+    await fc.assert(
       fc.property(calls, (call) => {
         expectSame(decodeCall(type, encoded(type, call)), call);
       }),
@@ -70,8 +70,8 @@ describe.each<MediaType>([json, binary])("a call as %s", (type) => {
     );
   });
 
-  it("is a call or refused when it is damaged", () => {
-    fc.assert(
+  it("is a call or refused when it is damaged", async () => {
+    await fc.assert(
       fc.property(damaged(type), (body) => {
         expectSound(type, body);
       }),
@@ -79,8 +79,8 @@ describe.each<MediaType>([json, binary])("a call as %s", (type) => {
     );
   });
 
-  it("is a call or refused whatever the bytes", () => {
-    fc.assert(
+  it("is a call or refused whatever the bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expectSound(type, Buffer.from(bytes));
       }),
@@ -107,7 +107,7 @@ it.each<[MediaType, string, Buffer]>([
   expect(() => decodeCall(type, body)).toThrow("more than 262144 messages and lists in it");
 });
 
-it("reads JSON of any kind as a call, or refuses it", () => {
+it("reads JSON of any kind as a call, or refuses it", async () => {
   const names = fc.constantFrom("accept", "operations", "launch", "task_infos", "limits", "type");
   const { tree } = fc.letrec<{ tree: unknown }>((tie) => ({
     tree: fc.oneof(
@@ -117,7 +117,7 @@ it("reads JSON of any kind as a call, or refuses it", () => {
       fc.dictionary(fc.oneof(names, fc.constant("__proto__")), tie("tree"), { maxKeys: 3 }),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(tree, (value) => {
       expectSound(json, Buffer.from(JSON.stringify(value)));
     }),

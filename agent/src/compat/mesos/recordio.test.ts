@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { frame, RecordReader } from "./recordio";
 
 it.each([
@@ -10,10 +10,10 @@ it.each([
 });
 
 describe("a stream of records", () => {
-  it("is the same however it is cut", () => {
+  it("is the same however it is cut", async () => {
     const chunks = fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1 });
     const records = fc.array(fc.string({ unit: "binary" }));
-    fc.assert(
+    await fc.assert(
       fc.property(records, chunks, (texts, sizes) => {
         const whole = Buffer.concat(texts.map((text) => frame(Buffer.from(text))));
         const reader = new RecordReader();

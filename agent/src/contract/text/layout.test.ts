@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { call, named, noted, template, type Value, verbatim } from "./expression";
 import { code, comment, statement } from "./layout";
@@ -40,8 +40,8 @@ const { value } = fc.letrec<{ value: Value; entry: Value }>((tie) => ({
   ),
 }));
 
-it("lays out any value so that Prettier changes nothing", () => {
-  const values = fc.sample(value, { seed, numRuns: someOf(3000) });
+it("lays out any value so that Prettier changes nothing", async () => {
+  const values = await fc.sample(value, { seed, numRuns: someOf(3000) });
   const all = values.map((one) => statement(call("cluster.add", "a", { one }), "", "made"));
   const options = ["--stdin-filepath=a.ts", "--no-config", "--print-width=100"];
   const formatted = execFileSync(
@@ -52,8 +52,8 @@ it("lays out any value so that Prettier changes nothing", () => {
   for (const [index, one] of all.entries()) expect(one).toBe(formatted[index]);
 }, 120_000);
 
-it("keeps every text and key, and lets no comment become code", () => {
-  fc.assert(
+it("keeps every text and key, and lets no comment become code", async () => {
+  await fc.assert(
     fc.property(key, text, text, (name, one, note) => {
       const fields = Object.fromEntries([[name, noted(template(one, named("v"), one), note)]]);
       const printed = statement(call("Object.entries", verbatim(fields)), "");

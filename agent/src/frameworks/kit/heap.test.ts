@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Heap } from "./heap";
 
 describe("the heap", () => {
-  it("gives what it holds in order, whatever was pushed and moved back meanwhile", () => {
+  it("gives what it holds in order, whatever was pushed and moved back meanwhile", async () => {
     const turn = fc.oneof(fc.integer(), fc.constantFrom("pop" as const, "move back" as const));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer()), fc.array(turn), (first, turns) => {
         const heap = new Heap<{ at: number }>(
           (a, b) => a.at < b.at,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { resources, serviceSpec, taskSpec } from "../../../test/samples/specs";
 import { subtractResources } from "../../model/sharing/resources";
 import type { Constraint } from "../../model/service";
@@ -64,8 +64,8 @@ function tasksOf({ own, rooms }: Drawn): KnownTask[] {
 }
 
 describe("placement", () => {
-  it("is, one after the other, where the naive version puts them, and names every node that was turned down", () => {
-    fc.assert(
+  it("is, one after the other, where the naive version puts them, and names every node that was turned down", async () => {
+    await fc.assert(
       fc.property(drawn, (from) => {
         const naive = new Naive(from);
         const rooms = roomsOf(from);

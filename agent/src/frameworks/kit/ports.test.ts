@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { holdsPort } from "../../model/sharing/resources";
 import type { ServicePort } from "../../model/service";
 import { choosePorts, somePort } from "./ports";
@@ -68,8 +68,8 @@ describe("choosing host ports", () => {
     });
   });
 
-  it("never gives one port twice, nor one that is not free", () => {
-    fc.assert(
+  it("never gives one port twice, nor one that is not free", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 0, max: 300 }), (count, at) => {
         const ports = Array.from({ length: count }, (_, index) => port(`p${index}`));
         const choice = choosePorts({ ports, network: "bridge" }, free, at);

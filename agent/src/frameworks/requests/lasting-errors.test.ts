@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { recent, usualErrorAlert } from "../../model/requests";
 import { lastingErrors } from "./lasting-errors";
 
@@ -39,7 +39,7 @@ test("a minute of good requests ends it, but a minute without requests does not"
   expect(judged([bad, [8, 0, 0]])).toBeDefined();
 });
 
-test("no burst of up to a minute is found, whatever its size and the errors around it", () => {
+test("no burst of up to a minute is found, whatever its size and the errors around it", async () => {
   const property = fc.property(
     fc.nat(5),
     fc.nat(1e6),
@@ -50,5 +50,5 @@ test("no burst of up to a minute is found, whatever its size and the errors arou
       expect(judged([around(20), [slots, size, size], around(since)])).toBeUndefined();
     },
   );
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { equalCron } from "./equal-cron";
 import { nextTimes } from "./schedule";
@@ -38,12 +38,12 @@ it("keeps the zone only where days follow its calendar", () => {
   });
 });
 
-it("has the same times in every zone", () => {
+it("has the same times in every zone", async () => {
   const start = fc.integer({ min: 25_000_000, max: 29_000_000 });
   const unit = fc.constantFrom("PT_M", "PT_H", "P_D", "P_W", "P_M", "P_Y");
   const zone = fc.constantFrom(...Intl.supportedValuesOf("timeZone"));
   let equal = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       start,
       unit,

@@ -1,5 +1,5 @@
 /** Properties of the next time of every schedule, in every zone, after any moment. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import type { Schedule } from "./schedule";
 import { next, nextTimes, scheduleProblem } from "./schedule";
@@ -33,8 +33,8 @@ const repeat = fc
 
 const schedule: fc.Arbitrary<Schedule> = fc.record({ schedule: fc.oneof(cron, repeat), timeZone });
 
-it("is later, and the same from any moment before it", () => {
-  fc.assert(
+it("is later, and the same from any moment before it", async () => {
+  await fc.assert(
     fc.property(
       schedule,
       moment,
@@ -53,8 +53,8 @@ it("is later, and the same from any moment before it", () => {
   );
 });
 
-it("comes once a day for a local time, whatever the clocks do", () => {
-  fc.assert(
+it("comes once a day for a local time, whatever the clocks do", async () => {
+  await fc.assert(
     fc.property(number(0, 59), number(0, 23), timeZone, moment, (minute, hour, zone, after) => {
       const daily = { schedule: `${minute} ${hour} * * *`, timeZone: zone };
       const times = nextTimes(daily, after, 370);

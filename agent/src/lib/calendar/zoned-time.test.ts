@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readZonedTime } from "./zoned-time";
 
 it.each([
@@ -19,7 +19,7 @@ it.each([
   expect(readZonedTime(typed)).toBeUndefined();
 });
 
-it("finds the same moment in any zone, to the microsecond", () => {
+it("finds the same moment in any zone, to the microsecond", async () => {
   const digits = (value: number, length: number): string => String(value).padStart(length, "0");
   const seconds = fc.integer({ min: 1e9, max: 4e9 });
   const zones = fc.integer({ min: -14 * 60, max: 14 * 60 });
@@ -31,5 +31,5 @@ it("finds the same moment in any zone, to the microsecond", () => {
     expect(read?.seconds).toBe(`${second}.${digits(micros, 6)}`);
     expect(readZonedTime(read?.text ?? "")).toEqual(read);
   });
-  fc.assert(holds, { seed: 87 });
+  await fc.assert(holds, { seed: 87 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Allocator } from "./allocator";
 import { portion, reservedRole, stackKey } from "../../model/sharing/portion";
 
@@ -288,8 +288,8 @@ function reservedFor(path: string, of: { cpus: number; memMiB: number }): Portio
 }
 
 describe("the allocator, for any sequence of events", () => {
-  it("offers what the naive version offers, and nothing more when asked again", () => {
-    fc.assert(
+  it("offers what the naive version offers, and nothing more when asked again", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 5, maxLength: 40 }), (steps) => {
         const pair = new Pair();
         for (const one of steps) pair.take(one);

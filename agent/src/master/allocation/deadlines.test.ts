@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Deadlines } from "./deadlines";
 
 describe("deadlines", () => {
-  it("come due in sorted order", () => {
+  it("come due in sorted order", async () => {
     const entries = fc.array(fc.nat(100), { maxLength: 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, fc.nat(100), (times, nowMs) => {
         const deadlines = new Deadlines<number>();
         for (const atMs of times) deadlines.add(atMs, atMs);

@@ -2,7 +2,7 @@
  * Checks reservations over failovers and store outages against a naive version that only adds and
  * subtracts.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { desired, frameworkInfo, admittedNode } from "../../../test/benches/kernel-bench";
 import { nodeInfo, resources } from "../../../test/samples/specs";
 import type { Offer } from "../../model/sharing/offer";
@@ -215,9 +215,9 @@ function linesOf(node: string, { portions }: NodeReserved): string[] {
   );
 }
 
-it("a reservation is never lost or given to others, and only destroyed volumes are removed", () => {
+it("a reservation is never lost or given to others, and only destroyed volumes are removed", async () => {
   let done = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(act, { minLength: 5, maxLength: 40 }), (acts) => {
       const world = new World();
       for (const one of acts) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeChange, layoutOf } from "../../adapters/consul/store/layout";
 import { checkSize } from "../../adapters/consul/store/transaction";
 import { applyChange, emptyDesiredState } from "../../model/desired-state";
@@ -48,11 +48,11 @@ class Written {
 }
 
 describe("the pages of kills", () => {
-  it("converge to the wanted kills, whatever they contained", () => {
+  it("converge to the wanted kills, whatever they contained", async () => {
     const some = fc
       .uniqueArray(fc.nat(700), { maxLength: 600 })
       .chain((tasks) => fc.nat(2).map((graceMs) => tasks.map((task) => killOf(task, { graceMs }))));
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, fc.boolean(), (before, after, isOther) => {
         const first = new Written();
         first.want(byTask(before));

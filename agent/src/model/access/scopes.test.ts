@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { hasDomain, isInScopes } from "./scopes";
 
 it.each([
@@ -20,9 +20,9 @@ it.each([
   expect(isInScopes([pattern], role, name)).toBe(has);
 });
 
-it("a scope has all its things, and none of a scope that begins otherwise", () => {
+it("a scope has all its things, and none of a scope that begins otherwise", async () => {
   const word = fc.stringMatching(/^[a-c]{1,3}(-[a-c]{1,3}){0,2}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, word, (scope, other, thing) => {
       expect(isInScopes([scope], "services", `${scope}-${thing}`)).toBe(true);
       const name = `${other}-${thing}`;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { emptyDesiredState } from "../desired-state";
 import { putItem } from "./backup";
 import { inWrites, merged, pagesOf } from "./journal";
@@ -39,7 +39,7 @@ it("reads only as much of a journal as a page holds", () => {
   expect(toJSON.mock.calls.length).toBeLessThan(400);
 });
 
-it("keeps the order and the limits of writes", () => {
+it("keeps the order and the limits of writes", async () => {
   const property = fc.property(fc.array(fc.string({ unit: "binary" })), (items) => {
     const writes = [...inWrites(items, { changes: 3, bytes: 30 })];
     expect(writes.flat()).toEqual(items);
@@ -48,5 +48,5 @@ it("keeps the order and the limits of writes", () => {
       expect(Buffer.byteLength(some.join(""))).toBeLessThanOrEqual(30);
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { itemSets } from "../../../test/samples/item-sets";
 import type { ItemSet } from "./item-set";
 import {
@@ -17,8 +17,8 @@ const flat = (sets: readonly ItemSet[]): string[] =>
   sets.flatMap(({ name, items }) => items.map((item) => `${name} ${item}`)).sort();
 
 describe("item sets", () => {
-  it("are added, subtracted and compared item by item", () => {
-    fc.assert(
+  it("are added, subtracted and compared item by item", async () => {
+    await fc.assert(
       fc.property(itemSets, itemSets, (a, b) => {
         const [left, right] = [flat(a), flat(b)];
         expect(flat(uniteSets(a, b))).toEqual([...new Set([...left, ...right])].sort());
@@ -30,8 +30,8 @@ describe("item sets", () => {
     );
   });
 
-  it("are equal in any order, and empty ones are identical", () => {
-    fc.assert(
+  it("are equal in any order, and empty ones are identical", async () => {
+    await fc.assert(
       fc.property(itemSets, itemSets, (a, b) => {
         expect(uniteSets(a, b)).toEqual(uniteSets(b, a));
         const rest = subtractSets(a, uniteSets(a, b));
@@ -57,8 +57,8 @@ describe("item sets", () => {
     expect(coversSets(setsByName(have), need)).toBe(false);
   });
 
-  it("are read as they were written, and {} from older versions as none", () => {
-    fc.assert(
+  it("are read as they were written, and {} from older versions as none", async () => {
+    await fc.assert(
       fc.property(itemSets, (sets) => {
         expect(readSets(JSON.parse(JSON.stringify(sets)), "sets")).toEqual(sets);
       }),

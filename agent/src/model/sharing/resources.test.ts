@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { itemSets } from "../../../test/samples/item-sets";
 import { coversSets, setsByName } from "./item-set";
 import type { PortRange, Resources } from "./resources";
@@ -41,8 +41,8 @@ describe("resources", () => {
     expect(rest).toEqual(noResources);
   });
 
-  it("are unchanged after adding and subtracting the same", () => {
-    fc.assert(
+  it("are unchanged after adding and subtracting the same", async () => {
+    await fc.assert(
       fc.property(anyResources, anyResources, (a, b) => {
         const without = subtractResources(a, { ...noResources, ports: b.ports, sets: b.sets });
         expect(subtractResources(addResources(without, b), b)).toEqual(without);
@@ -50,16 +50,16 @@ describe("resources", () => {
     );
   });
 
-  it("have the same sum in any order", () => {
-    fc.assert(
+  it("have the same sum in any order", async () => {
+    await fc.assert(
       fc.property(fc.array(anyResources, { maxLength: 5 }), (all) => {
         expect(sumResources([...all].reverse())).toEqual(sumResources(all));
       }),
     );
   });
 
-  it("cover what is left of them, and nothing that they lack", () => {
-    fc.assert(
+  it("cover what is left of them, and nothing that they lack", async () => {
+    await fc.assert(
       fc.property(anyResources, anyResources, (have, need) => {
         const naive =
           need.cpus <= have.cpus &&
@@ -74,8 +74,8 @@ describe("resources", () => {
     );
   });
 
-  it("keep ports as sets, sorted, joined and disjoint", () => {
-    fc.assert(
+  it("keep ports as sets, sorted, joined and disjoint", async () => {
+    await fc.assert(
       fc.property(fc.array(range), fc.array(range), (a, b) => {
         const [left, right] = [normalisePorts(a), normalisePorts(b)];
         expect(sorted(portSet(left))).toEqual(sorted(portSet(a)));

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { Sweep } from "./sweep";
 
 const lineOf = (length: number) => Array.from({ length }, (_, index) => `w${index}`);
 
-test("a node is offered again until every workload has tried it, whichever others come and go", () => {
-  const others = fc.infiniteStream(fc.subarray(["b", "c"]));
-  fc.assert(
+test("a node is offered again until every workload has tried it, whichever others come and go", async () => {
+  const others = fc.iterator(fc.subarray(["b", "c"]), { minLength: Infinity });
+  await fc.assert(
     fc.property(fc.nat(700), fc.nat(9), others, (length, earlier, offered) => {
       const [sweep, line] = [new Sweep(100), lineOf(length)];
       const pass = (...more: string[]) => {

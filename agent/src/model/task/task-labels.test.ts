@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { labelsOfTags, taskLabels, tagsOf } from "./task-labels";
 
-it("carries every tag through a task's labels, whatever is in it", () => {
+it("carries every tag through a task's labels, whatever is in it", async () => {
   const tag = fc.oneof(
     fc.string({ minLength: 1 }),
     fc.constantFrom("v2", "traefik.enable=true", "a,b", '["a"]'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(tag), (tags) => {
       expect(tagsOf(labelsOfTags(tags)).sort()).toEqual([...tags].sort());
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { HistoryBench } from "../../../test/benches/history-bench";
 import { someOf } from "../../../test/share";
 import { dayMs } from "../../ports/history";
@@ -158,9 +158,9 @@ describe("usage", () => {
     expect(await usage("node", "n1")).toHaveLength(4);
   });
 
-  it("loses only the row that a crash has cut, wherever it is cut", () =>
-    fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 36 }), async (cut) => {
+  it("loses only the row that a crash has cut, wherever it is cut", async () =>
+    await fc.assert(
+      fc.property(fc.integer({ min: 1, max: 36 }), async (cut) => {
         bench = new HistoryBench();
         await bench.minutes(11);
         for (const one of bench.all) one.kill();
@@ -199,7 +199,7 @@ it("has all on two nodes again after any faults, so that any one may die", () =>
   const node = fc.constantFrom("n1", "n2", "n3");
   const fault = fc.tuple(node, fc.constantFrom("kill", "mute"), fc.nat(12));
   return fc.assert(
-    fc.asyncProperty(fc.array(fault, { maxLength: 8 }), node, async (faults, last) => {
+    fc.property(fc.array(fault, { maxLength: 8 }), node, async (faults, last) => {
       bench = new HistoryBench();
       for (const [at, [name, kind, minutes]] of faults.entries()) {
         bench[name].isMute = true;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { outputTimeOf } from "../../ports/output-copies";
 import { type CopyLine, decodeLines, encodeLines, endAt, gapAt } from "./copy-lines";
 
@@ -24,7 +24,7 @@ const line = fc
 describe("the lines of a copy", () => {
   test("come back as they were written, wherever their bytes are divided", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(line), fc.nat(), async (lines, cut) => {
+      fc.property(fc.array(line), fc.nat(), async (lines, cut) => {
         const bytes = encodeLines(lines);
         const at = cut % (bytes.length + 1);
         expect(await decode(bytes.subarray(0, at), bytes.subarray(at))).toEqual(lines);
@@ -45,7 +45,7 @@ describe("the lines of a copy", () => {
 
   test("that are damaged are left out, and the others are read", async () => {
     await fc.assert(
-      fc.asyncProperty(line, fc.uint8Array({ maxLength: 80 }), async (good, noise) => {
+      fc.property(line, fc.uint8Array({ maxLength: 80 }), async (good, noise) => {
         const bytes = Buffer.concat([noise, Buffer.from("\n"), encodeLines([good])]);
         expect((await decode(bytes)).at(-1)).toEqual(good);
         // A crash cuts the last line off.

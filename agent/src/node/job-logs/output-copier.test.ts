@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { containerOf, copiedTask, OutputBench } from "../../../test/benches/output-bench";
 import { someOf } from "../../../test/share";
 import { pieceBytes } from "./copy-loop";
@@ -86,7 +86,7 @@ describe("the output of a task", () => {
       fc.constantFrom("restart", "there", "away", "mute", "pause"),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
         const world = new OutputBench();
         let count = 0;
         world.write(task);

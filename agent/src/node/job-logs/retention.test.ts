@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   isFilled,
   limitOf,
@@ -16,10 +16,10 @@ const segment = (offset: number, bytes: number) => {
 };
 
 describe("what is kept of a copy", () => {
-  it("is its end, whatever the sizes of the pieces: enough, and little more", () => {
+  it("is its end, whatever the sizes of the pieces: enough, and little more", async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 300_000 }), { minLength: 1, maxLength: 60 });
     const keep = fc.integer({ min: 1024, max: 4_000_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, keep, (pieces, keepBytes) => {
         let kept: ReturnType<typeof segment>[] = [];
         let end = 0;
@@ -60,8 +60,8 @@ describe("what is kept of many runs", () => {
     expect(spentRuns(runs, 5)).toEqual([]);
   });
 
-  it("is what fits, and the oldest go first", () => {
-    fc.assert(
+  it("is what fits, and the oldest go first", async () => {
+    await fc.assert(
       fc.property(fc.array(run), fc.nat(20_000_000), (runs, limit) => {
         const gone = new Set(runsBeyond(runs, limit));
         const left = runs.filter((one) => !gone.has(one));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decideGarbage } from "./garbage";
 import type { EndedContainer, GarbageRules, GarbageView, SpareImage } from "./garbage";
 
@@ -118,8 +118,8 @@ const anyView: fc.Arbitrary<GarbageView> = fc.record({
   }),
 });
 
-test("nothing needed is ever removed, nothing recent is removed for space, and the limits hold", () => {
-  fc.assert(
+test("nothing needed is ever removed, nothing recent is removed for space, and the limits hold", async () => {
+  await fc.assert(
     fc.property(anyView, (view) => {
       const removals = decideGarbage(view, rules, nowMs);
       const images = removals.flatMap((one) => (one.kind === "image" ? [one.image] : []));

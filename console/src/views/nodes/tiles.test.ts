@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { LiveTask } from "../../contract";
 import { namesBeside, occupancyOf, tileAt, tileTasks } from "./tiles";
 
@@ -6,10 +6,10 @@ function task(id: string, memMiB: number, role = "services"): LiveTask {
   return { id, service: id.charAt(0), memMiB, role } as LiveTask;
 }
 
-it("gives each task an area in proportion to its size, which no other task covers", () => {
+it("gives each task an area in proportion to its size, which no other task covers", async () => {
   const box = { x: 0, y: 0, width: 300, height: 100 };
   const sizes = fc.array(fc.integer({ min: 4, max: 4096 }), { minLength: 1, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, (all) => {
       const total = all.reduce((sum, size) => sum + size);
       const tasks = all.map((size, index) => task(`${index % 3}.${index}`, size));

@@ -142,7 +142,7 @@ describe("Ceph", () => {
     expect(digests).toEqual([
       "store eff3e2e62c42",
       "store-client 466c9a5c53a6",
-      "store-coordinator 76183c5c7651",
+      "store-coordinator d96b2afca63c",
       "store-mon fb67d33fb10e",
       "store-mgr 8878d542fc26",
       "store-osd 9958d37161e5",

@@ -44,7 +44,7 @@ export interface CephProps
   readonly replaceAfter?: Duration;
   /** Turns off the standing problem `keys`, which warns of a login bypass in older versions. @default false */
   readonly allowOldKeys?: boolean;
-  /** An image with Node.js 24, for the coordinator. @default "node:24.24.0-slim" */
+  /** An image with Node.js 26, for the coordinator. @default "node:26.15.1-slim" */
   readonly coordinatorImage?: string | Image;
 }
 

@@ -67,6 +67,7 @@ export class DockerShell implements Shell {
     const { stream } = await this.#start(command, true);
     const decoder = new FrameDecoder();
     pipeline(stream, decoder).catch(() => undefined);
+    // @ts-expect-error Node.js documents this pair for its own streams too, and its types lack that.
     const dialled = Duplex.from({ readable: decoder, writable: stream });
     dialled.on("close", () => stream.destroy());
     return dialled;

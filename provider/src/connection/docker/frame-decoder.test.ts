@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FrameDecoder, joinFrames } from "./frame-decoder";
 
 function frame(stream: number, body: Buffer): Buffer {
@@ -23,7 +23,7 @@ test("both streams come out whole, however the bytes are cut into chunks", async
     stream: fc.constantFrom(1, 2),
     body: fc.uint8Array({ maxLength: 200 }).map((bytes) => Buffer.from(bytes)),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(part, { maxLength: 12 }),
     fc.integer({ min: 1, max: 50 }),
     async (parts, size) => {

@@ -55,7 +55,7 @@ describe("a Node.js of which the greater part is a library beside it", () => {
   test("runs where it is on the machine of the provider", async () => {
     const { connection, done } = machine({ code: 127, stderr });
     connection.linkProgram = (from, path) => {
-      connection.run = () => Promise.resolve({ code: 0, stdout: "v22.1.0\n", stderr: "" });
+      connection.run = () => Promise.resolve({ code: 0, stdout: "v26.1.0\n", stderr: "" });
       return Promise.resolve(void done.push(`linked ${path} to ${from}`));
     };
     await placeProgram(connection, placement, () => undefined);

@@ -31,8 +31,8 @@ export const nodeProgram: ProgramKind = {
   own: "the provider's own Node.js",
   field: "runtime",
   asked: "--version",
-  says: /^v\d+\./,
-  needed: "Node.js",
+  says: /^v(2[6-9]|[3-9]\d)\./,
+  needed: "Node.js 26 or newer",
 };
 
 /**
@@ -120,9 +120,7 @@ function another({ field, needed }: ProgramKind, { stdout }: CommandResult): str
   return `it prints '${stdout.trim().slice(0, 100)}', but ${needed} is needed; set ${field} to that`;
 }
 
-/**
- * Debian's packages with the libraries that the official Node.js needs; libatomic since Node.js 25.
- */
+/** Debian's packages with the libraries that the official Node.js needs. */
 const packages: Readonly<Record<string, string>> = {
   "libstdc++.so.6": "libstdc++6",
   "libatomic.so.1": "libatomic1",

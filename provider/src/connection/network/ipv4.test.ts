@@ -3,8 +3,8 @@ import { overlap, parseIpv4, parseSubnet, subnetOf } from "./ipv4";
 
 const address = fc.ipV4();
 
-test("an address lies in its own subnet, whatever the prefix", () => {
-  fc.assert(
+test("an address lies in its own subnet, whatever the prefix", async () => {
+  await fc.assert(
     fc.property(address, fc.integer({ min: 0, max: 32 }), (text, prefix) => {
       const subnet = parseSubnet(subnetOf(text, prefix));
       const alone = parseSubnet(`${text}/32`);
@@ -13,8 +13,8 @@ test("an address lies in its own subnet, whatever the prefix", () => {
   );
 });
 
-test("two subnets overlap if one holds the other's base", () => {
-  fc.assert(
+test("two subnets overlap if one holds the other's base", async () => {
+  await fc.assert(
     fc.property(
       fc.tuple(address, fc.integer({ min: 1, max: 32 })),
       fc.tuple(address, fc.integer({ min: 1, max: 32 })),

@@ -25,8 +25,9 @@ export interface Survey {
   readonly wireguardLacks: "rules" | "tun" | "start" | undefined;
 }
 
-/** The programs that the agent runs, and that a minimal system may lack. */
+/** The programs and libraries that the agent needs, and that a minimal system may lack. */
 export const programs = [
+  { name: "libatomic.so.1", apt: "libatomic1", dnf: "libatomic", use: "the agent's Node.js" },
   { name: "nft", apt: "nftables", dnf: "nftables", use: "links and the firewall" },
   { name: "rsync", apt: "rsync", dnf: "rsync", use: "backups and moves of volumes" },
   { name: "ss", apt: "iproute2", dnf: "iproute", use: "resetting connections to dead nodes" },

@@ -21,7 +21,12 @@ case " ${ID:-} ${ID_LIKE:-} " in
   has modinfo && ! modinfo xt_addrtype >/dev/null 2>&1 && echo "modules=kernel-modules-extra-$(uname -r)"
   ;;
 esac
-for program; do has "$program" || echo "missing=$program"; done
+for program; do
+  case $program in
+  lib*.so.*) ldconfig -p | grep -qF "$program " ;;
+  *) has "$program" ;;
+  esac || echo "missing=$program"
+done
 [ ! -e "$pending" ] || echo interrupted=yes
 
 if has dockerd; then

@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { commandLine, shellCommand, whySudoRefused } from "./ssh-command";
 
-test("whatever the parameters, the script gets them as they are", () => {
+test("whatever the parameters, the script gets them as they are", async () => {
   const text = fc.string({ unit: "grapheme" }).filter((one) => !one.includes("\0"));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { maxLength: 4 }), (args) => {
       const line = commandLine('printf \'%s\\n\' "$#" "$@"', args);
       const { stdout } = spawnSync("/bin/sh", ["-c", line], { encoding: "utf8" });

@@ -11,7 +11,7 @@ export interface PinnedNode {
   readonly linker: string;
 }
 
-const version = "24.24.0";
+const version = "26.15.1";
 
 /** The day of the last search for security notices. `npm run release` refuses an old one. */
 export const nodeReviewed = "2027-01-02";
@@ -22,16 +22,16 @@ export const pinnedNodes = {
     version,
     arch: "x64",
     integrity:
-      "sha512-xYN4A7XAcYxmqIBttSk7fqc+bJzsZoID7vOkRt0Q15P21Sjc9NdoOQWk94YYs8LQNaCUhN7P0Kz0quC7Q6+/TA==",
-    hash: "33a44002e9325102d5c6b62ded489d780fa5de598991538bc3c83187718ce48f",
+      "sha512-82fwYN3CqtVzekJVN9X42nvUc15qwR7kfgT0+njmxH/edUbwyqicOE+8pZ0CMxFqb1lZRi6kUjpoN7JQ5fkmLQ==",
+    hash: "6ed25b3b5f44fc7cc4802bd4e71535b0a55a0b693f4d60c7f134b0ee06042a33",
     linker: "/lib64/ld-linux-x86-64.so.2",
   },
   linux_arm64: {
     version,
     arch: "arm64",
     integrity:
-      "sha512-pxQg6NSyNSbDkc/kp1M+AiVWL5piml+GwA7qVlho/cwdJ/7EHbxWGlyM4rnaDtsSN6opRIRQb3mt0tzoslDotQ==",
-    hash: "b8f5804352b9aa4f85b08680b5f0f9d98b3fa1f8962ba6666b81bc9d4e1bc04d",
+      "sha512-NK7EaNKQmgpHGI3bk48eZsXdgLUlg5Bj3kFw0xZqdDcNnZqlIZzcmUeR9NmMTIanFSIpVzrcTi9zOzfdFoyxFQ==",
+    hash: "62ef2e996f2243b00e542354359321a1fad6325906847ae49f6df1db3c2b5f5b",
     linker: "/lib/ld-linux-aarch64.so.1",
   },
 } satisfies Record<string, PinnedNode>;

@@ -1,5 +1,5 @@
 import { decode, encode, ExtensionCodec } from "@msgpack/msgpack";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { canonicalDecimal, Decimal, numeric } from "../values/decimal";
 import {
   BOOL,
@@ -23,8 +23,8 @@ const LIST: Type = { kind: "list", element: STRING };
 const OBJECT: Type = { kind: "object", attributes: { a: STRING, b: NUMBER } };
 
 describe("MessagePack values", () => {
-  it("come back as they were, whatever their type", () => {
-    fc.assert(
+  it("come back as they were, whatever their type", async () => {
+    await fc.assert(
       fc.property(typedValue(true), ([type, value]) => {
         expect(decodeMsgpack(type, encodeMsgpack(type, value))).toEqual(value);
       }),
@@ -55,9 +55,9 @@ describe("MessagePack values", () => {
     expect(decodeMsgpack(NUMBER, encode(1.5))).toBe(1.5);
   });
 
-  it("take a float for plain only where its text is its exact value, which toFixed spells out", () => {
+  it("take a float for plain only where its text is its exact value, which toFixed spells out", async () => {
     const parts = fc.integer({ min: -(2 ** 30), max: 2 ** 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, fc.integer({ min: 0, max: 40 }), (whole, power) => {
         const float = whole / 2 ** power;
         const read = decodeMsgpack(NUMBER, encode(float, { forceIntegerToFloat: true }));
@@ -93,8 +93,8 @@ describe("MessagePack values", () => {
     );
   });
 
-  it("never crash, hang or allocate on garbage", () => {
-    fc.assert(
+  it("never crash, hang or allocate on garbage", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), arbitraryType(3), (bytes, type) => {
         try {
           decodeMsgpack(type, bytes);
@@ -116,8 +116,8 @@ describe("MessagePack values", () => {
 });
 
 describe("JSON values", () => {
-  it("come back as they were, whatever their type", () => {
-    fc.assert(
+  it("come back as they were, whatever their type", async () => {
+    await fc.assert(
       fc.property(typedValue(false), ([type, value]) => {
         expect(decodeJson(type, encodeJson(type, value))).toEqual(value);
       }),
@@ -164,8 +164,8 @@ describe("numbers", () => {
     expect(canonicalDecimal(text)).toBe(canonical);
   });
 
-  it("are plain wherever a plain number is exact", () => {
-    fc.assert(
+  it("are plain wherever a plain number is exact", async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (number) => {
         expect(numeric(String(number))).toBe(number === 0 ? 0 : number);
       }),
@@ -174,8 +174,8 @@ describe("numbers", () => {
   });
 });
 
-it("types keep their JSON spelling", () => {
-  fc.assert(
+it("types keep their JSON spelling", async () => {
+  await fc.assert(
     fc.property(arbitraryType(3), (type) => {
       const spelled = typeToJson(type);
       expect(typeToJson(typeFromJson(JSON.parse(JSON.stringify(spelled))))).toEqual(spelled);

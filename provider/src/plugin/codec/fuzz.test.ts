@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { decode, encode } from "@msgpack/msgpack";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   arbitraryType,
   arbitraryTyped,
@@ -45,8 +45,8 @@ function expectSound(type: Type, value: Value | undefined): void {
 }
 
 describe("MessagePack", () => {
-  it("brings back any value of any type, and the same bytes for it", () => {
-    fc.assert(
+  it("brings back any value of any type, and the same bytes for it", async () => {
+    await fc.assert(
       fc.property(arbitraryTyped({ unknowns: true }), ([type, value]) => {
         const bytes = encodeMsgpack(type, value);
         const back = decodeMsgpack(type, bytes);
@@ -59,12 +59,13 @@ describe("MessagePack", () => {
     );
   });
 
-  it("is written and read as by another implementation", () => {
+  it("is written and read as by another implementation", async () => {
     const plain = arbitraryType()
-      .filter((type) => !/"(dynamic|set|number)"|__proto__/u.test(JSON.stringify(type)))
+      .filter((type) => !/"(dynamic|set|number)"/u.test(JSON.stringify(type)))
       .chain((type) => fc.tuple(fc.constant(type), arbitraryValue(type, { unknowns: false })))
-      .filter(([, value]) => !JSON.stringify(value).includes("__proto__"));
-    fc.assert(
+      // The other implementation refuses these keys.
+      .filter((pair) => !/__proto__|constructor|prototype/u.test(JSON.stringify(pair)));
+    await fc.assert(
       fc.property(plain, ([type, value]) => {
         expectSame(decode(encodeMsgpack(type, value)) as Value, value);
         expectSame(decodeMsgpack(type, encode(value)), value);
@@ -73,13 +74,13 @@ describe("MessagePack", () => {
     );
   });
 
-  it("has numbers that another implementation reads as the same", () => {
+  it("has numbers that another implementation reads as the same", async () => {
     const number = fc.oneof(
       fc.maxSafeInteger(),
       fc.integer(),
       fc.double({ noNaN: true, noDefaultInfinity: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(number, (given) => {
         const number = given + 0;
         const theirs = decodeMsgpack(NUMBER, encode(number));
@@ -90,9 +91,9 @@ describe("MessagePack", () => {
     );
   });
 
-  it("gives a value or a CodecError for any bytes", () => {
+  it("gives a value or a CodecError for any bytes", async () => {
     const bytes = fc.uint8Array({ maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, arbitraryType(), (given, type) => {
         expectSound(
           type,
@@ -103,11 +104,11 @@ describe("MessagePack", () => {
     );
   });
 
-  it("gives a value or a CodecError for damaged values", () => {
+  it("gives a value or a CodecError for damaged values", async () => {
     const given = arbitraryTyped({ unknowns: true }).chain(([type, value]) =>
       fc.tuple(fc.constant(type), damaged(fc.constant(encodeMsgpack(type, value)))),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(given, ([type, bytes]) => {
         expectSound(
           type,
@@ -118,8 +119,8 @@ describe("MessagePack", () => {
     );
   });
 
-  it("gives a value or a CodecError when it is read as another type", () => {
-    fc.assert(
+  it("gives a value or a CodecError when it is read as another type", async () => {
+    await fc.assert(
       fc.property(arbitraryTyped({ unknowns: true }), arbitraryType(), ([type, value], other) => {
         const bytes = encodeMsgpack(type, value);
         expectSound(
@@ -133,8 +134,8 @@ describe("MessagePack", () => {
 });
 
 describe("JSON", () => {
-  it("brings back any value of any type", () => {
-    fc.assert(
+  it("brings back any value of any type", async () => {
+    await fc.assert(
       fc.property(arbitraryTyped({ unknowns: false }), ([type, value]) => {
         expectSame(decodeJson(type, encodeJson(type, value)), value);
       }),
@@ -154,9 +155,9 @@ describe("JSON", () => {
     ]);
   });
 
-  it("gives a value or a CodecError for any JSON, and for what is none", () => {
+  it("gives a value or a CodecError for any JSON, and for what is none", async () => {
     const text = fc.oneof(fc.json(), fc.string({ unit: "binary" }));
-    fc.assert(
+    await fc.assert(
       fc.property(text, arbitraryType(), (given, type) => {
         expectSound(
           type,
@@ -167,11 +168,11 @@ describe("JSON", () => {
     );
   });
 
-  it("gives a value or a CodecError for damaged values", () => {
+  it("gives a value or a CodecError for damaged values", async () => {
     const given = arbitraryTyped({ unknowns: false }).chain(([type, value]) =>
       fc.tuple(fc.constant(type), damaged(fc.constant(Buffer.from(encodeJson(type, value))))),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(given, ([type, bytes]) => {
         const text = Buffer.from(bytes).toString("utf8");
         expectSound(
@@ -223,10 +224,12 @@ describe("sets", () => {
     expect(decodeMsgpack(set(STRING), bytes)).toHaveLength(3);
   });
 
-  it("are the same whatever the order of their elements", () => {
-    fc.assert(
-      fc.property(arbitraryType(2), fc.context(), (element, log) => {
-        const values = fc.sample(arbitraryValue(element, { unknowns: false }), 4);
+  it("are the same whatever the order of their elements", async () => {
+    await fc.assert(
+      fc.property(arbitraryType(2), fc.context(), async (element, log) => {
+        const values = await fc.sample(arbitraryValue(element, { unknowns: false }), {
+          numRuns: 4,
+        });
         log.log(JSON.stringify(values));
         const list: Type = { kind: "list", element };
         const one = decodeMsgpack(set(element), encodeMsgpack(list, values));

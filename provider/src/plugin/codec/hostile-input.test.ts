@@ -1,6 +1,6 @@
 import { runInNewContext } from "node:vm";
 import { decode, encode } from "@msgpack/msgpack";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { METHODS } from "../protocol6/calls";
 import { ProtoReader } from "../protocol6/wire";
 import { BOOL, DYNAMIC, NUMBER, STRING, type Type } from "../values/type";
@@ -51,7 +51,7 @@ function soon(work: () => void): void {
 }
 
 describe("the MessagePack decoder", () => {
-  it("reads plain data as a second implementation does", () => {
+  it("reads plain data as a second implementation does", async () => {
     const data = fc.record({
       text: fc.string({ unit: "grapheme" }),
       count: fc.integer(),
@@ -65,7 +65,7 @@ describe("the MessagePack decoder", () => {
         },
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(data, (given) => {
         const read = decodeMsgpack(MANY, encode(given));
         expect(read).toEqual({ ...given, any: null, set: null });
@@ -167,8 +167,8 @@ describe("the JSON decoder", () => {
 describe("the Protocol Buffers decoder", () => {
   const messages = Object.values(METHODS).flatMap(({ request, response }) => [request, response]);
 
-  it("answers garbage with nothing but RangeErrors", () => {
-    fc.assert(
+  it("answers garbage with nothing but RangeErrors", async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 300 }),
         fc.constantFrom(...messages),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Decimal } from "../values/decimal";
 import { keeps, refine, unknown, type Promised } from "../values/refinement";
 import { BOOL, DYNAMIC, NUMBER, STRING, type Type } from "../values/type";
@@ -73,12 +73,12 @@ describe("what is promised about an unknown", () => {
     expect("é".repeat(400).startsWith(prefix)).toBe(true);
   });
 
-  it("comes back whatever it is", () => {
+  it("comes back whatever it is", async () => {
     const bound = fc.oneof(
       fc.integer(),
       fc.bigInt().map((of) => new Decimal(of)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bound, fc.boolean(), fc.nat(99), fc.nat(99), (value, inclusive, least, more) => {
         const numbers = unknown({
           notNull: true,

@@ -3,7 +3,7 @@
  * codec/fuzz.test.ts explains how to run more cases.
  */
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { damaged, runs } from "../../../test/plugin/arbitrary";
 import { METHODS } from "./calls";
 import type { Message } from "./protobuf";
@@ -70,9 +70,9 @@ function plain(value: unknown): unknown {
 describe("messages of protocol 6", () => {
   const message = fc.constantFrom(...MESSAGES);
 
-  it("come back as they were", () => {
+  it("come back as they were", async () => {
     let messages = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(message, wireForm(4), ([, of], bytes) => {
         if (decoded(of, bytes) !== undefined) messages += 1;
         expectSound(of, bytes);
@@ -82,8 +82,8 @@ describe("messages of protocol 6", () => {
     expect(messages).toBeGreaterThan(runs(2000).numRuns / 20);
   });
 
-  it("are messages or RangeErrors when they are damaged", () => {
-    fc.assert(
+  it("are messages or RangeErrors when they are damaged", async () => {
+    await fc.assert(
       fc.property(message, damaged(wireForm(4)), ([, of], bytes) => {
         expectSound(of, bytes);
       }),
@@ -91,8 +91,8 @@ describe("messages of protocol 6", () => {
     );
   });
 
-  it("are messages or RangeErrors whatever the bytes", () => {
-    fc.assert(
+  it("are messages or RangeErrors whatever the bytes", async () => {
+    await fc.assert(
       fc.property(message, fc.uint8Array({ maxLength: 100 }), ([, of], bytes) => {
         expectSound(of, bytes);
       }),

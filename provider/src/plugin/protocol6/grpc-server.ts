@@ -3,7 +3,7 @@
  * takes longer than everything else before the handshake, and Terraform starts a provider several
  * times per command.
  */
-import { createServer, type ServerHttp2Stream } from "node:http2";
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import type { Server } from "node:net";
 import { createServer as createTlsServer, type TLSSocket } from "node:tls";
 
@@ -64,7 +64,7 @@ export function createGrpcServer(
   server.on("session", (session) => {
     session.setLocalWindowSize(WINDOW_BYTES);
   });
-  server.on("stream", (stream, headers) => {
+  server.on("stream", (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
     const method = methods.get(headers[":path"] ?? "");
     const chunks: Buffer[] = [];
     let bytes = -PREFIX_BYTES;

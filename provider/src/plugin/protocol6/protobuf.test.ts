@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { METHODS } from "./calls";
 import { AttributePath, SchemaMessage } from "./messages";
 import { runs } from "../../../test/plugin/arbitrary";
@@ -38,8 +38,8 @@ describe("messages of protocol 6", () => {
     expect(SchemaMessage.decode(SchemaMessage.encode(message))).toMatchObject(message);
   });
 
-  it("never crash or hang on garbage", () => {
-    fc.assert(
+  it("never crash or hang on garbage", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         try {
           PlanResourceChange.request.decode(bytes);

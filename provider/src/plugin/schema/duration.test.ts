@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DYNAMIC } from "../values/type";
 import { duration, parseDuration } from "./duration";
 
@@ -19,9 +19,9 @@ test.each(["", "5", "m", "5 m", "-5s", "0s", "0.1ms", "5d", "5sx", "597h", `${"9
   },
 );
 
-test("parts add up, in any order", () => {
+test("parts add up, in any order", async () => {
   const part = fc.nat(500);
-  fc.assert(
+  await fc.assert(
     fc.property(part, part, part, (h, m, ms) => {
       const sum = h * 3_600_000 + m * 60_000 + ms;
       expect(parseDuration(`${ms}ms${h}h${m}m`)).toBe(sum === 0 ? undefined : sum);

@@ -4,8 +4,7 @@ import { mkdtemp, open, readFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline as chain, type Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { createGunzip } from "node:zlib";
-import { Decompress } from "fzstd";
+import { createGunzip, createZstdDecompress } from "node:zlib";
 import { extract } from "tar-stream";
 
 export interface SavedImage {
@@ -65,33 +64,18 @@ export async function* tarOf(file: string, offset: number): AsyncGenerator<Buffe
   const unpack = unpackers.find(([pattern]) => pattern.test(magic))?.[1];
   const stored = createReadStream(file, { start: unpack ? 0 : offset, highWaterMark: 256 * 1024 });
   let skipped = unpack ? offset : 0;
-  for await (const chunk of unpack?.(stored) ?? (stored as AsyncIterable<Buffer>)) {
+  const tar = unpack ? chain(stored, unpack({ chunkSize: 256 * 1024 }), () => undefined) : stored;
+  for await (const chunk of tar as AsyncIterable<Buffer>) {
     if (skipped < chunk.length) yield chunk.subarray(skipped);
     skipped = Math.max(0, skipped - chunk.length);
   }
 }
 
 /** By a file's first bytes. A file in zstd may begin with a skippable frame (RFC 8878, 3.1.2). */
-const unpackers: readonly (readonly [RegExp, (stored: Readable) => AsyncIterable<Buffer>])[] = [
-  [/^1f8b/, (stored) => chain(stored, createGunzip({ chunkSize: 256 * 1024 }), () => undefined)],
-  [/^(?:28b52ffd|5.2a4d18)/, unzstd],
-];
-
-/** Four bytes of zstd can stand for 128 KiB, so one step yields at most 64 MiB. */
-const zstdStepBytes = 2048;
-
-/** Node.js has zstd only from 22.15 on. */
-async function* unzstd(stored: Readable): AsyncGenerator<Buffer> {
-  const ready: Buffer[] = [];
-  const unpacker = new Decompress((bytes) => ready.push(Buffer.from(bytes)));
-  for await (const chunk of stored as AsyncIterable<Buffer>)
-    for (let start = 0; start < chunk.length; start += zstdStepBytes) {
-      unpacker.push(chunk.subarray(start, start + zstdStepBytes));
-      yield* ready.splice(0);
-    }
-  unpacker.push(new Uint8Array(0), true);
-  yield* ready;
-}
+const unpackers = [
+  [/^1f8b/, createGunzip],
+  [/^(?:28b52ffd|5.2a4d18)/, createZstdDecompress],
+] as const;
 
 async function magicOf(file: string): Promise<string> {
   const handle = await open(file);

@@ -111,5 +111,5 @@ it.each([
 
 it("a layer in zstd that is cut short fails", async () => {
   const image = await saved(zstd(tar).subarray(0, 500_000));
-  await expect(arrived(image, 0, 0)).rejects.toThrow("unexpected EOF");
+  await expect(arrived(image, 0, 0)).rejects.toThrow("unexpected end of file");
 });

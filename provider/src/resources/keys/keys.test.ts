@@ -54,8 +54,8 @@ test.each([
   expect(() => decodeJoinKey(text)).not.toThrow(text);
 });
 
-test("any text is either a key or refused with a KeyError", () => {
-  fc.assert(
+test("any text is either a key or refused with a KeyError", async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       try {
         decodeAccessKey(`covey1a.${text}`);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { arbitraryOf } from "../../../../test/samples/defined";
 import { reservedPortion } from "../../../../test/samples/reserved-portion";
 import type { DesiredState } from "../../../model/desired-state";
@@ -21,8 +21,8 @@ const service = arbitraryOf(serviceFields).chain((spec) =>
 );
 
 describe("the desired state as keys and values", () => {
-  test("every service comes back as it was written", () => {
-    fc.assert(
+  test("every service comes back as it was written", async () => {
+    await fc.assert(
       fc.property(service, (spec) => {
         const { key, value } = encodeChange(layout, { kind: "put-service", spec });
         const decoded = decodeState(layout, [
@@ -39,7 +39,7 @@ describe("the desired state as keys and values", () => {
     );
   });
 
-  test("values that are kept from the last answer give the state that reading all would give", () => {
+  test("values that are kept from the last answer give the state that reading all would give", async () => {
     const stored = fc.oneof(
       service.map((spec) =>
         encodeChange(layout, { kind: "put-service", spec: { ...spec, name: "a" } }),
@@ -54,7 +54,7 @@ describe("the desired state as keys and values", () => {
         .map((place) => ({ key: layout.prefix + place, value: "damaged" })),
     );
     const step = fc.record({ change: stored, isDeleted: fc.nat(4).map((one) => one === 0) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         const store = new Map([[layout.term, pair(layout.term, encodeTerm(4, "n1"))]]);
         let known: DesiredState | undefined;
@@ -93,8 +93,8 @@ describe("the desired state as keys and values", () => {
     ]);
   });
 
-  test("what is reserved on a node comes back as it was written", () => {
-    fc.assert(
+  test("what is reserved on a node comes back as it was written", async () => {
+    await fc.assert(
       fc.property(fc.array(reservedPortion, { maxLength: 3 }), (portions) => {
         const done = [{ framework: "f", id: "o", change: "grow" }] as const;
         const reserved = { node: "n1", version: 3, portions, discarded: ["3-1"], done };
@@ -157,8 +157,8 @@ describe("the desired state as keys and values", () => {
     expect(encodeChange(layout, { kind: "delete-principal", name: "ann" }).value).toBeUndefined();
   });
 
-  test("nothing that may lie in a value makes reading fail; it is reported with its key", () => {
-    fc.assert(
+  test("nothing that may lie in a value makes reading fail; it is reported with its key", async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (value) => {
         const key = layout.prefix + places.service("web");
         const decoded = decodeState(layout, [pair(key, value)]);

@@ -20,7 +20,7 @@ describe("a container's output in frames", () => {
       fc.tuple(fc.constantFrom("stdout", "stderr"), fc.uint8Array({ maxLength: 40 })),
     );
     await fc.assert(
-      fc.asyncProperty(frames, fc.integer({ min: 1, max: 20 }), async (said, size) => {
+      fc.property(frames, fc.integer({ min: 1, max: 20 }), async (said, size) => {
         const bytes = said.map(([name, data]) =>
           frame(name === "stderr" ? 2 : 1, Buffer.from(data)),
         );

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { OutputLine } from "../../../ports/task-output";
 import { fullTime, readTimedFrames, unixTime } from "./timed-frames";
 
@@ -29,7 +29,7 @@ describe("the engine's log with times", () => {
       frame(1, `${time} \n`),
     ]);
     await fc.assert(
-      fc.asyncProperty(fc.nat(log.length), async (cut) => {
+      fc.property(fc.nat(log.length), async (cut) => {
         expect(await read(log.subarray(0, cut), log.subarray(cut))).toEqual([
           { time, stream: "stdout", text: "one", isEnd: true },
           { time, stream: "stderr", text: "part of a ", isEnd: false },

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ProjectFolder } from "../../../../test/benches/project-folder";
 import { someOf } from "../../../../test/share";
 import { parseDescription } from "./answers";
@@ -116,7 +116,7 @@ test("the network that all share is found among networks that only some share", 
   const server = fc.tuple(fc.shuffledSubarray([1, 2, 3]), fc.nat(3));
   const servers = fc.array(server, { minLength: 2, maxLength: 10 });
   await fc.assert(
-    fc.asyncProperty(servers, async (all) => {
+    fc.property(servers, async (all) => {
       const networks = all.map(([some, at]) => some.toSpliced(at, 0, 9));
       const folder = cloud(
         networks.map((own, n) => own.map((net) => `eth${net} 10.${net}.0.${n + 1}/32 ${net}`)),
@@ -128,8 +128,8 @@ test("the network that all share is found among networks that only some share", 
   );
 });
 
-test("only addresses and numbers of an answer can reach the next machine's shell", () => {
-  fc.assert(
+test("only addresses and numbers of an answer can reach the next machine's shell", async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       const said = `connection a 1 b 22${text}\n2: eth0 inet 10.0.0.1${text}\n3: eth1 inet 10.0.1.1/8`;
       const { addresses, sshPort } = parseDescription(said);

@@ -145,7 +145,7 @@ const interpreters: readonly (CommandImage & { readonly calls: RegExp })[] = [
   { name: "python2", image: "python:2.7", calls: /python2|python -m SimpleHTTPServer/ },
   { name: "python", image: "python:3", calls: /python[\d.]*|pip3?/ },
   { name: "java", image: "eclipse-temurin:8", calls: /java|-D\w+\.[\w.]+=\S*/ },
-  { name: "node", image: "node:22", calls: /node|npm/ },
+  { name: "node", image: "node:26", calls: /node|npm/ },
   { name: "ruby", image: "ruby:3", calls: /ruby|bundle/ },
 ].map((one) => ({
   ...one,

@@ -1,5 +1,5 @@
 /** Docker's parameters, networks and volumes, and the other fields that are translated. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dockerTask } from "../../../../test/benches/scheduler-bench";
 import { nameSchema, serviceSchema } from "../../../contract/index";
 import type { TaskSpec } from "../../../model/task/task";
@@ -92,14 +92,14 @@ describe("docker.parameters", () => {
     expect(() => withParameters(text)).toThrow(why);
   });
 
-  it("env and label reach the container as they are", () => {
+  it("env and label reach the container as they are", async () => {
     const name = fc.constantFrom("A", "a.b", "__proto__", "constructor");
     const property = fc.property(name, fc.string(), (key, value) => {
       const made = withParameters(`env=${key}=${value}`, `label=${key}=${value}`);
       expect(Object.entries(made.env)).toContainEqual([key, value]);
       expect(Object.entries(made.containerLabels ?? {})).toEqual([[key, value]]);
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   it("pull=always pulls", () => {
@@ -215,12 +215,12 @@ describe("discovery.name", () => {
     expect(labels).toEqual({ "covey.discovery-name": "mc.Shop.web" });
   });
 
-  it("is never shared by two different names", () => {
+  it("is never shared by two different names", async () => {
     const name = fc.string({ unit: fc.constantFrom(..."aA1.-_é".split("")), minLength: 1 });
     const property = fc.property(fc.uniqueArray(name), (names) => {
       const made = names.map((one) => nameSchema.parse(named(one).catalogName));
       expect(new Set(made).size).toBe(names.length);
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 });

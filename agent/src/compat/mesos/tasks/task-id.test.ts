@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { mesosTaskId } from "../../../model/task/task-names";
 import { kernelTaskId } from "./task-id";
 
@@ -13,11 +13,11 @@ describe("a Mesos task id, in the kernel,", () => {
     expect(kernelTaskId("f1-1", taskId)).toBe(kernel);
   });
 
-  it("is a name for a container, another for every other, and comes back as it was", () => {
+  it("is a name for a container, another for every other, and comes back as it was", async () => {
     const id = fc
       .string({ unit: fc.constantFrom("a", "_", "x", "5", "f", ".", ":", "ü", " "), minLength: 1 })
       .filter((text) => text.length <= 30 && text !== "." && text !== "..");
-    fc.assert(
+    await fc.assert(
       fc.property(id, id, (one, other) => {
         const [first, second] = [kernelTaskId("f", one), kernelTaskId("f", other)];
         expect(first).toMatch(/^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/);

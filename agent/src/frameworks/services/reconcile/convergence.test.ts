@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { OfferWorld } from "../../../../test/benches/offer-world";
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { serviceSpec } from "../../../../test/samples/specs";
@@ -110,8 +110,8 @@ class Run {
 }
 
 describe("the services framework, whatever happens", () => {
-  it("never runs more than wanted and a quarter, and comes to exactly what is wanted in the end", () => {
-    fc.assert(
+  it("never runs more than wanted and a quarter, and comes to exactly what is wanted in the end", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.nat(), (steps, seed) => {
         const run = new Run(seed);
         for (const one of steps) run.take(one);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scalarsOf } from "../quantity/scalars";
 import { FairTree, lanes, root } from "./fair-tree";
 
@@ -69,8 +69,8 @@ describe("dominant resource fairness, as the paper proves it (Ghodsi 2011, secti
     expect(fill([9, 18, 0], [equal([1, 4, 0]), equal([3, 1, 0])])).toEqual([3, 2]);
   });
 
-  it("gives sharing incentive: nobody would do better with an n-th of the cluster", () => {
-    fc.assert(
+  it("gives sharing incentive: nobody would do better with an n-th of the cluster", async () => {
+    await fc.assert(
       fc.property(capacity, users, (whole, demands) => {
         fill(whole, demands.map(equal)).forEach((tasks, index) => {
           const part = whole.map((have) => have / demands.length);
@@ -82,8 +82,8 @@ describe("dominant resource fairness, as the paper proves it (Ghodsi 2011, secti
     );
   });
 
-  it("is strategy-proof: nobody does better by asking for more than needed", () => {
-    fc.assert(
+  it("is strategy-proof: nobody does better by asking for more than needed", async () => {
+    await fc.assert(
       fc.property(capacity, users, vector, (whole, demands, lie) => {
         const [truth = lie] = demands;
         const [honest = 0] = fill(whole, demands.map(equal));
@@ -98,8 +98,8 @@ describe("dominant resource fairness, as the paper proves it (Ghodsi 2011, secti
     );
   });
 
-  it("is envy-free: nobody would do better with another's share", () => {
-    fc.assert(
+  it("is envy-free: nobody would do better with another's share", async () => {
+    await fc.assert(
       fc.property(capacity, users, (whole, demands) => {
         const tasks = fill(whole, demands.map(equal));
         demands.forEach((demand, index) => {
@@ -113,8 +113,8 @@ describe("dominant resource fairness, as the paper proves it (Ghodsi 2011, secti
     );
   });
 
-  it("is Pareto efficient: some resource is used up, so nobody gets more unless another gets less", () => {
-    fc.assert(
+  it("is Pareto efficient: some resource is used up, so nobody gets more unless another gets less", async () => {
+    await fc.assert(
       fc.property(capacity, users, (whole, demands) => {
         const tasks = fill(whole, demands.map(equal));
         const left = whole.map((have, k) =>
@@ -174,8 +174,8 @@ function treeAfter(changes: readonly Change[]) {
 }
 
 describe("the fair tree, for any sequence of changes", () => {
-  it("ranks as a complete sort does", () => {
-    fc.assert(
+  it("ranks as a complete sort does", async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
         const { tree, roles, leaves, wants } = treeAfter(changes);
         tree.refresh();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { HistoryBench } from "../../../../test/benches/history-bench";
 import { silentLog } from "../../../../test/fakes/silent-log";
 import { createMetrics } from "../../../adapters/metrics/metrics";
@@ -56,7 +56,7 @@ test("the requests of all nodes add up in each step and in the last minute", asy
 
 test("no request is lost or counted twice, whenever the agent stops or is killed", async () => {
   const runs = fc.array(fc.tuple(fc.nat(40), fc.boolean(), fc.nat(7)), { maxLength: 6 });
-  const property = fc.asyncProperty(runs, async (all) => {
+  const property = fc.property(runs, async (all) => {
     bench = new HistoryBench();
     const front = balancerOn(bench.n1);
     for (const [reports, isKilled, downMinutes] of all) {
@@ -135,14 +135,14 @@ test("Prometheus gets counters that do not fall when an instance ends", async ()
   );
 });
 
-test("a row gives back the tallies that it was made of", () => {
+test("a row gives back the tallies that it was made of", async () => {
   const buckets = fc.array(fc.nat(), { minLength: 1 });
   const tally = fc.record({ errors: fc.nat(), totalMs: fc.nat(), buckets });
   const all = fc.array(fc.tuple(fc.stringMatching(/^[ab-]{1,3}$/), tally));
   const property = fc.property(all, (cells) => {
     expect(talliesIn(rowOf(1, new Map(cells)))).toEqual(new Map(cells));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test("a quantile beyond the last bound is that bound", () => {

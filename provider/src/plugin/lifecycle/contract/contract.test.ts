@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Attributes } from "../../schema/attribute";
 import { attributes, objectTypeOf } from "../../schema/attributes";
 import { blocks } from "../../schema/blocks";
@@ -235,8 +235,8 @@ describe("a state", () => {
 });
 
 describe("a provider that follows the rules", () => {
-  it("is never accused, whatever its schema", () => {
-    fc.assert(
+  it("is never accused, whatever its schema", async () => {
+    await fc.assert(
       fc.property(scenario(), ({ of, prior, config, fill }) => {
         const proposed = applyDefaults(of, config, proposedState(of, prior, config));
         // Core cannot plan a set whose elements become equal only through a default, because it

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatPath } from "../../diagnostics/path";
 import { BOOL, STRING, type Type } from "../../values/type";
 import { UNKNOWN } from "../../values/unknown";
@@ -66,8 +66,8 @@ describe("equal elements", () => {
     expect(messages(uniqueElements(), LIST, value)).toHaveLength(1);
   });
 
-  it("are those that a set would drop", () => {
-    fc.assert(
+  it("are those that a set would drop", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(fc.integer({ max: 5, min: 0 }), fc.string())), (value) => {
         const twice = value.length - new Set(value).size;
         expect(messages(uniqueElements(), LIST, value)).toHaveLength(twice);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Decimal } from "../../values/decimal";
 import { DYNAMIC } from "../../values/type";
 import { problemsOf, type Validator } from "../validator";
@@ -61,8 +61,8 @@ describe("strings", () => {
     expect(message).toContain('9..." is not');
   });
 
-  it("are measured in code points and in bytes", () => {
-    fc.assert(
+  it("are measured in code points and in bytes", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         const characters = Array.from(text).length;
         const bytes = Buffer.byteLength(text);
@@ -119,8 +119,8 @@ describe("numbers", () => {
     expect(messages(rule, value)).toEqual(expected === undefined ? [] : [expected]);
   });
 
-  it("are compared exactly, whether they are plain or big", () => {
-    fc.assert(
+  it("are compared exactly, whether they are plain or big", async () => {
+    await fc.assert(
       fc.property(fc.bigInt(), fc.bigInt(), fc.maxSafeInteger(), (value, bound, plain) => {
         expect(messages(atLeast(bound), value)).toHaveLength(value >= bound ? 0 : 1);
         expect(messages(atMost(plain), value)).toHaveLength(value <= BigInt(plain) ? 0 : 1);

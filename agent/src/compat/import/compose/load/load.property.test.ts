@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stringify } from "yaml";
 import { someOf } from "../../../../../test/share";
 import { loadProject } from "./load";
@@ -45,8 +45,8 @@ function load(
 /** JSON is YAML. */
 const fileOf = (keys: object) => JSON.stringify({ services: { app: { image: "app", ...keys } } });
 
-test("text with doubled dollar signs arrives unchanged, as a mapping and as a list", () => {
-  fc.assert(
+test("text with doubled dollar signs arrives unchanged, as a mapping and as a list", async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       for (const environment of [{ A: escaped(text) }, [`A=${escaped(text)}`]]) {
         expect(
@@ -58,8 +58,8 @@ test("text with doubled dollar signs arrives unchanged, as a mapping and as a li
   );
 });
 
-test("the value of a variable is never interpolated again, and stays a part of its own", () => {
-  fc.assert(
+test("the value of a variable is never interpolated again, and stays a part of its own", async () => {
+  await fc.assert(
     fc.property(anyText, anyText, (around, value) => {
       const environment = [`A=${escaped(around)}\${V}${escaped(around)}`];
       const found = load(
@@ -75,8 +75,8 @@ test("the value of a variable is never interpolated again, and stays a part of i
   );
 });
 
-test("words that are quoted as for a shell come back", () => {
-  fc.assert(
+test("words that are quoted as for a shell come back", async () => {
+  await fc.assert(
     fc.property(fc.array(anyText), (words) => {
       const command = escaped(words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(" "));
       expect(
@@ -87,8 +87,8 @@ test("words that are quoted as for a shell come back", () => {
   );
 });
 
-test("values in double quotes come back from an env file", () => {
-  fc.assert(
+test("values in double quotes come back from an env file", async () => {
+  await fc.assert(
     fc.property(fc.array(anyText), (values) => {
       const lines = values.map(
         (value, n) => `V${n}="${value.replace(/["$\\]/g, "\\$&")}" # comment\n`,
@@ -105,14 +105,14 @@ test("values in double quotes come back from an env file", () => {
   );
 });
 
-test("an override and extends both let the later variable win, whatever its name", () => {
+test("an override and extends both let the later variable win, whatever its name", async () => {
   const variables = fc.array(
     fc.tuple(
       fc.constantFrom("A", "a", "B/C", "__proto__", "constructor"),
       fc.stringMatching(/^[a-z]*$/),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(variables, variables, (first, second) => {
       const base = fileOf({ environment: first.map((pair) => pair.join("=")) });
       const environment = Object.fromEntries(second);
@@ -142,7 +142,7 @@ function expectModelOrPlace(text: string): void {
   }
 }
 
-test("any value at any key gives a model, or a refusal with its line", () => {
+test("any value at any key gives a model, or a refusal with its line", async () => {
   const key = fc.constantFrom(
     ..."build command depends_on deploy env_file environment expose extends extra_hosts healthcheck labels links logging networks ports profiles secrets tmpfs ulimits volumes volumes_from".split(
       " ",
@@ -154,7 +154,7 @@ test("any value at any key gives a model, or a refusal with its line", () => {
   const leaf = fc.oneof(anyText, fc.constantFrom(null, true, 80, "app", "bind", "$U"));
   const nest = (value: fc.Arbitrary<unknown>) =>
     fc.oneof(leaf, fc.array(value, { maxLength: 2 }), fc.dictionary(inner, value, { maxKeys: 3 }));
-  fc.assert(
+  await fc.assert(
     fc.property(key, nest(nest(leaf)), (name, value) => {
       expectModelOrPlace(fileOf({ [name]: value }));
     }),
@@ -162,7 +162,7 @@ test("any value at any key gives a model, or a refusal with its line", () => {
   );
 });
 
-test("a damaged file gives a model, or a refusal with its line", () => {
+test("a damaged file gives a model, or a refusal with its line", async () => {
   const whole = stringify({
     services: { app: { image: "app", ports: ["80:80"], environment: { A: "b" } } },
   });
@@ -187,7 +187,7 @@ test("a damaged file gives a model, or a refusal with its line", () => {
     '"',
     "%",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length), fc.nat(5), damage, (at, cut, added) => {
       expectModelOrPlace(whole.slice(0, at) + added + whole.slice(at + cut));
     }),

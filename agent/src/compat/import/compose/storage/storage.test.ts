@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync } from "node:fs";
 import { posix } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { image, imported, machine } from "../../../../../test/samples/compose-project";
 
 describe("mounts", () => {
@@ -150,27 +150,30 @@ describe("what was shared stays shared", () => {
   const way = (from: string, to: string) =>
     `${to}/`.startsWith(`${from}/`) && to.slice(from.length);
 
-  test.each(["./", "/srv/", "/srv//"])("mounts below %s overlap exactly as in Compose", (top) => {
-    const property = fc.property(mounts, (all) => {
-      const services = all.map(
-        ({ path, isWritable }, n) =>
-          [`s${n}`, mounting(`${top}${path}:/m:${isWritable ? "rw" : "ro"}`)] as const,
-      );
-      const { of } = imported(Object.fromEntries(services), {}, { "a/a/x": "x", "ab/y": "\0" });
-      const placed = all.map((one, n) => {
-        const [, volume = `none${n}`, subpath = ""] =
-          /(\w+)\.at\("\/m"(?:, \{ subpath: "(.*?)")?/.exec(of(`s${n}`)) ?? [];
-        return { ...one, place: posix.join(volume, subpath) };
-      });
-      for (const { path, place } of placed.filter(({ isWritable }) => isWritable)) {
-        expect(place).not.toMatch(/^none/);
-        expect(placed.map((one) => [way(place, one.place), way(one.place, place)])).toEqual(
-          placed.map((one) => [way(path, one.path), way(one.path, path)]),
+  test.each(["./", "/srv/", "/srv//"])(
+    "mounts below %s overlap exactly as in Compose",
+    async (top) => {
+      const property = fc.property(mounts, (all) => {
+        const services = all.map(
+          ({ path, isWritable }, n) =>
+            [`s${n}`, mounting(`${top}${path}:/m:${isWritable ? "rw" : "ro"}`)] as const,
         );
-      }
-    });
-    fc.assert(property, { seed: 65, numRuns: 100 });
-  });
+        const { of } = imported(Object.fromEntries(services), {}, { "a/a/x": "x", "ab/y": "\0" });
+        const placed = all.map((one, n) => {
+          const [, volume = `none${n}`, subpath = ""] =
+            /(\w+)\.at\("\/m"(?:, \{ subpath: "(.*?)")?/.exec(of(`s${n}`)) ?? [];
+          return { ...one, place: posix.join(volume, subpath) };
+        });
+        for (const { path, place } of placed.filter(({ isWritable }) => isWritable)) {
+          expect(place).not.toMatch(/^none/);
+          expect(placed.map((one) => [way(place, one.place), way(one.place, place)])).toEqual(
+            placed.map((one) => [way(path, one.path), way(one.path, path)]),
+          );
+        }
+      });
+      await fc.assert(property, { seed: 65, numRuns: 100 });
+    },
+  );
 
   test("volumes_from and a volume's subpath lead to the same volume", () => {
     const part = { type: "volume", source: "data", target: "/d", volume: { subpath: "in" } };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { taskSpec } from "../../../../../test/samples/specs";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
 import type { Instance } from "../../state/instance";
@@ -106,8 +106,8 @@ class Run {
 }
 
 describe("the plan of a service", () => {
-  it("is, by counts that are kept, what counting everything anew says", () => {
-    fc.assert(
+  it("is, by counts that are kept, what counting everything anew says", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.nat(6), (steps, wanted) => {
         const run = new Run();
         for (const one of steps) {
