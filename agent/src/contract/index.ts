@@ -112,7 +112,7 @@ export { notifySchema } from "./notify";
 export type { NotifyView } from "./notify";
 export { notifyFields, notifyProblem } from "../model/notify";
 export { setPatterns } from "./set-patterns";
-export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
+export { drainSchema, recoverSchema, revokeSchema, transferSchema, votersSchema } from "./node";
 export { nameDockerApi, progressFault } from "../model/node/docker-api";
 export type { ProgressLine } from "../model/node/docker-api";
 export type { SecretsStep, SecretsView } from "./new-secrets";

@@ -9,6 +9,12 @@ export const drainSchema = z.strictObject({
   untilRestart: z.boolean().default(false),
 });
 
+/** `POST /v1/nodes/NAME/revoke`. */
+export const revokeSchema = z.strictObject({
+  /** The node's certificates that begin before this time are refused. Milliseconds since 1970. */
+  beforeMs: z.number().int().min(0),
+});
+
 /** `POST /v1/master/transfer`. */
 export const transferSchema = z.strictObject({
   /** A voter; if absent, any suitable one. */

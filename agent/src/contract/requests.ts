@@ -18,7 +18,7 @@ export { backfillSchema, jobSchema, oneOffSchema, runRequestSchema } from "./job
 export { logSearchSchema } from "./log-search";
 export { shutdownSchema } from "./maintenance";
 export { secretsStepSchema } from "./new-secrets";
-export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
+export { drainSchema, recoverSchema, revokeSchema, transferSchema, votersSchema } from "./node";
 export { notifySchema } from "./notify";
 export { ownerSchema } from "./owner";
 export { principalSchema } from "./principal";

@@ -113,6 +113,8 @@ export const api = {
   undrain: remove("/v1/nodes/:name/drain").answers(),
   /** Forgets a node that is gone for good. */
   forget: remove("/v1/nodes/:name").answers(),
+  /** Keeps the agent of a removed node from joining again. A new node may have its name. */
+  revokeNode: post("/v1/nodes/:name/revoke", { body: "revokeSchema" }).answers(),
   /** Runs `mayStop` and the checks in `problems` of all instances, and lists those that fail. */
   objections: get("/v1/objections").answers<Objection[]>(),
   /** How far the shutdown of nodes is. */

@@ -15,6 +15,7 @@ import {
   nodeViews,
   taskViews,
 } from "./views/views";
+import { revoking } from "../model/node/revocation";
 import { admittedNode, drain, undrain } from "./operations/drains";
 import { masterFigures } from "./views/figures";
 import type { KeyRing } from "../model/mesh/key-ring";
@@ -117,6 +118,11 @@ export class Master {
       nodes: () => this.nodes(),
       drain: async (...order) => drain(this.acted(), ...order),
       undrain: async (node) => undrain(this.acted(), node),
+      revoke: async (name, atMs) => {
+        const { writer } = this.acted();
+        await writer.settled();
+        await writer.commit(revoking(writer.desired, { name, atMs }));
+      },
       forget: (node) => this.forget(node),
       transfer: async (to) => this.deps.handOver(chooseSuccessor(this.nodes(), this.deps.self, to)),
       voters: () => this.running(this.changes).view(),

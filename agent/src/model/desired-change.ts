@@ -16,6 +16,8 @@ export type DesiredChange =
   | { readonly kind: "delete-node"; readonly name: string }
   | { readonly kind: "put-gone"; readonly node: GoneNode }
   | { readonly kind: "delete-gone"; readonly name: string }
+  /** undefined: no certificate of this name is revoked. */
+  | { readonly kind: "put-revoked"; readonly name: string; readonly atMs: number | undefined }
   | { readonly kind: "put-framework"; readonly framework: KnownFramework }
   | { readonly kind: "delete-framework"; readonly id: string }
   | { readonly kind: "put-role"; readonly role: RoleTerms }

@@ -1,5 +1,5 @@
 import type { Electorate } from "./mesh/electorate";
-import type { AdmittedNode, GoneNode } from "./node/node-info";
+import type { AdmittedNode, GoneNode, Revocation } from "./node/node-info";
 import type { NodeReserved } from "./sharing/reservations";
 import type { KnownFramework } from "./sharing/framework";
 import type { KeptKill } from "./task/kept-kill";
@@ -34,6 +34,8 @@ export interface DesiredState {
    * returns without tasks.
    */
   readonly gone?: Readonly<Record<string, GoneNode>> | undefined;
+  /** By the name of the node. */
+  readonly revoked?: Readonly<Record<string, Revocation>> | undefined;
   readonly services: Readonly<Record<string, ServiceSpec>>;
   /** External frameworks by id, for as long as they may return. */
   readonly frameworks?: Readonly<Record<string, KnownFramework>> | undefined;
@@ -85,6 +87,10 @@ const appliers: {
   "delete-node": (state, { name }) => ({ ...state, nodes: without(state.nodes, name) }),
   "put-gone": (state, { node }) => ({ ...state, gone: { ...state.gone, [node.name]: node } }),
   "delete-gone": (state, { name }) => ({ ...state, gone: without(state.gone, name) }),
+  "put-revoked": (state, { name, atMs }) => ({
+    ...state,
+    revoked: withOrWithout(state.revoked, name, atMs === undefined ? undefined : { name, atMs }),
+  }),
   "put-framework": (state, { framework }) => ({
     ...state,
     frameworks: { ...state.frameworks, [framework.id]: framework },

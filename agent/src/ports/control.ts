@@ -107,6 +107,8 @@ interface NodesControl {
   /** Tasks that have not moved after `deadlineMs` are killed. Resolves to false if it was draining. */
   drain(node: string, deadlineMs: number, end?: DrainEnd): Promise<boolean>;
   undrain(node: string): Promise<void>;
+  /** Refuses agents of this name whose certificates begin before that time. */
+  revoke(node: string, beforeMs: number): Promise<void>;
   /**
    * Transfers leadership to the named voter, or to any fit one. Resolves when that voter is master.
    * Throws `conflict` if no voter is fit, or the chosen one does not become master in time.
@@ -145,8 +147,10 @@ export interface Admission {
   /** The caller chooses what runs in a container of this job. */
   commandIn(job: string, env: Readonly<Record<string, string>>): undefined;
   /** The caller's Dockerfile runs on a node's own network. */
-  buildOnNode(image: string): undefined;
+  buildOnNode(image: string, recipe: Recipe): undefined;
 }
+
+export type Recipe = Readonly<Record<"files" | "args", Readonly<Record<string, string>>>>;
 
 /** Whether the caller has the command's right for the thing with this name. */
 type Sees = (name: string) => boolean;

@@ -106,6 +106,8 @@ export interface MasterDialer {
 /** One attached agent as the master sees it. Its certificate proves `node`. */
 export interface AgentConnection {
   readonly node: string;
+  /** When the agent's certificate begins. undefined: the connection has none, as in a simulation. */
+  readonly certifiedMs?: number;
   send(message: MasterMessage): void;
   close(reason: string): void;
 }

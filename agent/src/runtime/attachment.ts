@@ -1,6 +1,7 @@
 import { backOffMs } from "../model/back-off";
 import type { MasterRecord } from "../model/mesh/member";
 import type { NodeInfo } from "../model/node/node-info";
+import { removedWords } from "../model/node/revocation";
 import { slowestAttachMs } from "../model/node/slowest-attach";
 import type { Clock, Timer } from "../ports/clock";
 import type { Disk } from "../ports/disk";
@@ -36,6 +37,8 @@ export interface AttachmentSource {
   members(): number;
   tasks(): TaskRecord[];
   obey(message: MasterMessage): void;
+  /** The master refuses the node for good. */
+  removed?(): void;
 }
 
 interface AttachmentWorld {
@@ -201,6 +204,7 @@ export class Attachment {
     this.failed(reason);
     this.connectSoon(backOffMs(retries, this.retried));
     this.retried++;
+    if (reason.includes(removedWords)) this.source.removed?.();
   }
 
   private failed(reason: string): void {

@@ -1,3 +1,4 @@
+import { isRevoked, removedWords } from "../model/node/revocation";
 import { Master } from "../master/master";
 import { Membership } from "../cluster/membership/membership";
 import type { MasterRecord, Member } from "../model/mesh/member";
@@ -126,6 +127,7 @@ export class CoveyNode {
       members: () => this.mesh.members().length,
       tasks: () => this.worker.records(),
       obey: (message) => this.obey(message),
+      removed: () => this.noteRemoval(),
     });
     this.worker.onMessage((message) => {
       if (message.kind === "health") this.tellHealth();
@@ -183,6 +185,21 @@ export class CoveyNode {
     this.docker.stop();
     this.mesh.stop();
     await this.worker.stop();
+  }
+
+  /** Whether this voter knows that a deploy has removed the holder of such a certificate. */
+  refuses(name: string, certifiedMs: number): boolean {
+    return isRevoked(this.copy.last, name, certifiedMs);
+  }
+
+  /** The cluster refuses this node for good, so its tasks must not run beside their replacements. */
+  noteRemoval(): void {
+    if (this.leaving) return;
+    const { log } = this.world;
+    log.error(`${removedWords}. The agent ends its tasks and stops; the volumes' data stays`);
+    this.ownControl.leave({ stopTasks: true }).catch((error: unknown) => {
+      log.error("cannot leave the cluster", { error: String(error) });
+    });
   }
 
   /** Takes no tasks while something is missing on this node. Undefined: nothing is. */

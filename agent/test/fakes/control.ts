@@ -419,6 +419,10 @@ export class FakeControl
     return true;
   }
 
+  revoke(node: string): Promise<void> {
+    return this.change(`revoke ${node}`);
+  }
+
   undrain(node: string): Promise<void> {
     return this.change(`undrain ${node}`);
   }

@@ -10,6 +10,7 @@ let theirs: TestAuthority;
 let server: Server;
 let port: number;
 let admitted: string[];
+const removed = () => undefined;
 
 beforeAll(async () => {
   // Both have one name, so only the signature tells them apart.
@@ -18,7 +19,11 @@ beforeAll(async () => {
   server = createServer({ cert, key, requestCert: true, rejectUnauthorized: false });
   server.on(
     "secureConnection",
-    hearKnocks(ours, (address) => admitted.push(address)),
+    hearKnocks(
+      ours,
+      (address) => admitted.push(address),
+      (name) => name === "removed",
+    ),
   );
   server.on("secureConnection", (socket) => socket.on("error", () => undefined).end());
   await once(server.listen(0, voter), "listening");
@@ -34,7 +39,7 @@ afterAll(() => {
 it("tells each of two nodes the other's address", async () => {
   const tls = await ours.issue("new", newcomer);
   const heard = once(server, "secureConnection");
-  expect(await knocker({ tls, address: newcomer, port })(voter)).toBe(voter);
+  expect(await knocker({ tls, address: newcomer, port, removed })(voter)).toBe(voter);
   await heard;
   expect(admitted).toEqual([newcomer]);
 });
@@ -48,7 +53,17 @@ it("admits neither a node of another cluster nor a client without a certificate"
   expect(admitted).toEqual([]);
 });
 
+it("tells a removed node so, and does not admit it", async () => {
+  const tls = await ours.issue("removed", newcomer);
+  await new Promise<void>(
+    (removed) => void knocker({ tls, address: newcomer, port, removed })(voter),
+  );
+  expect(admitted).toEqual([]);
+});
+
 it("does not trust a server of another cluster", async () => {
   const tls = await theirs.issue("new", newcomer);
-  await expect(knocker({ tls, address: newcomer, port })(voter)).rejects.toThrow(/certificate/);
+  await expect(knocker({ tls, address: newcomer, port, removed })(voter)).rejects.toThrow(
+    /certificate/,
+  );
 });

@@ -60,7 +60,7 @@ function guardedNodes(
   access: Access,
 ): Part<
   | ("placeOf" | "nodes" | "drain" | "undrain" | "transfer" | "voters" | "setVoters")
-  | ("keys" | "rotateKeys" | "forget" | "tasks" | "masterFigures" | "inventory")
+  | ("keys" | "rotateKeys" | "forget" | "revoke" | "tasks" | "masterFigures" | "inventory")
 > {
   const sees = (role: string, task?: string): boolean => access.may("read", role, task);
   return {
@@ -91,6 +91,10 @@ function guardedNodes(
     forget: async (node) => {
       operator(access, `forget node '${node}'`);
       return master.forget(node);
+    },
+    revoke: async (node, beforeMs) => {
+      operator(access, `revoke the certificate of node '${node}'`);
+      return master.revoke(node, beforeMs);
     },
     tasks: () => master.tasks().filter(({ role, id }) => sees(role, id)),
     masterFigures: () => {

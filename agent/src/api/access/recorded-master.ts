@@ -32,6 +32,7 @@ const descriptions: Descriptions = {
   }),
   undrain: (name) => ofNode(name, "ended the drain of"),
   forget: (name) => ofNode(name, "forgot"),
+  revoke: (name) => ofNode(name, "revoked the certificate of"),
   deactivate: (name) => ofNode(name, "deactivated"),
   reactivate: (name) => ofNode(name, "reactivated"),
   changeReserved: (name) => ofNode(name, "changed the reservations on"),

@@ -30,6 +30,7 @@ export interface ArrivedStreamOptions {
  */
 export class ArrivedStream implements AgentConnection {
   readonly node: string;
+  readonly certifiedMs: number;
   #attached = false;
   #ended = false;
   #attachTimer: NodeJS.Timeout | undefined;
@@ -44,6 +45,7 @@ export class ArrivedStream implements AgentConnection {
     private readonly options: ArrivedStreamOptions,
   ) {
     this.node = certifiedName(call);
+    this.certifiedMs = Date.parse(call.getAuthContext().sslPeerCertificate?.valid_from ?? "");
     call.on("error", () => undefined);
     call.on("cancelled", () => this.#end("the agent closed the stream, or vanished"));
     // The agent's last message may still wait in the queue.

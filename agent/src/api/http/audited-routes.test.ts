@@ -38,6 +38,7 @@ const bodies: ByRoute<object> = {
   startOneOff: { command: ["login", "hunter2"], env: { PASSWORD: "hunter2" }, key: "a" },
   backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },
   putImage: { name: "x", source: "a".repeat(64), configs: ["{}"] },
+  revokeNode: { beforeMs: 1 },
   buildImage: { source: "a", platforms: ["linux/amd64"], files: {}, args: { A: "hunter2" } },
   putVolume: { name: "x", sizeMiB: 64 },
   actOnVolume: { action: "snapshot" },

@@ -1,6 +1,6 @@
 import type { FastifyRequest } from "fastify";
 import * as z from "zod";
-import { drainSchema, transferSchema, votersSchema } from "../../contract/index";
+import { drainSchema, revokeSchema, transferSchema, votersSchema } from "../../contract/index";
 import type { MasterTerm, TaskView, VotersView } from "../../contract/index";
 import { serviceFilterSchema } from "../../contract/requests";
 import { type Route, serve } from "../../contract/route";
@@ -33,6 +33,9 @@ export const masterRoutes: readonly MasterRoute[] = [
   serve(api.drainNode, drain),
   serve(api.undrain, (master, request) => master.undrain(parseName(request))),
   serve(api.forget, (master, request) => master.forget(parseName(request))),
+  serve(api.revokeNode, (master, request) =>
+    master.revoke(parseName(request), parseBody(revokeSchema, request, "the revocation").beforeMs),
+  ),
   serve(api.transferMaster, transfer),
   serve(api.voters, (master) => master.voters()),
   serve(api.putVoters, setVoters),

@@ -148,9 +148,14 @@ function importSigningKey(pem: string): Promise<webcrypto.CryptoKey> {
   return webcrypto.subtle.importKey("pkcs8", der, keyAlgorithm, false, ["sign"]);
 }
 
+/** The beginning of a certificate that is made at this time. X.509 counts whole seconds. */
+export function beginningMs(madeMs: number): number {
+  return Math.floor((madeMs - skewMs) / 1000) * 1000;
+}
+
 function validity(now: Date, days: number): { notBefore: Date; notAfter: Date } {
   return {
-    notBefore: new Date(now.getTime() - skewMs),
+    notBefore: new Date(beginningMs(now.getTime())),
     notAfter: new Date(now.getTime() + days * dayMs),
   };
 }

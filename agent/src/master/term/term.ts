@@ -1,3 +1,4 @@
+import { isRevoked, removedWords } from "../../model/node/revocation";
 import { problemKey, type RaisedProblem } from "../../contract/standing-problem";
 import { isRestoring } from "../../model/backup/backup";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
@@ -244,8 +245,10 @@ export class Term {
     const { node } = connection;
     if (this.over) return;
     if (message.kind === "attach") {
-      if (!this.links.attach(connection, message.node, this.world.members())) return;
-      this.dispatch({ ...message, kind: "attached" });
+      if (isRevoked(this.writer.desired, node, connection.certifiedMs ?? Infinity))
+        connection.close(removedWords);
+      else if (this.links.attach(connection, message.node, this.world.members()))
+        this.dispatch({ ...message, kind: "attached" });
       return;
     }
     if (!this.links.holds(connection)) return;

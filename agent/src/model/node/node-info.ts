@@ -74,6 +74,13 @@ export interface GoneNode {
   readonly atMs: number;
 }
 
+/** The certificates of one name that begin before a time. A renewal keeps a certificate's beginning. */
+export interface Revocation {
+  readonly name: string;
+  /** Calendar time, by the clock that made the certificates. */
+  readonly atMs: number;
+}
+
 const undrained = {
   draining: false,
   drainedByMs: undefined,

@@ -12,6 +12,7 @@ export const places = {
   service: (name: string) => `services/${name}`,
   node: (name: string) => `nodes/${name}`,
   gone: (name: string) => `gone/${name}`,
+  revoked: (name: string) => `revoked/${name}`,
   framework: (id: string) => `frameworks/${id}`,
   role: (name: string) => `roles/${encodeURIComponent(name)}`,
   reserved: (node: string) => `reserved/${node}`,
@@ -32,6 +33,10 @@ const writers: {
   "delete-node": ({ name }) => [places.node(name)],
   "put-gone": ({ node }) => [places.gone(node.name), node],
   "delete-gone": ({ name }) => [places.gone(name)],
+  "put-revoked": ({ name, atMs }) => [
+    places.revoked(name),
+    atMs === undefined ? undefined : { name, atMs },
+  ],
   "put-framework": ({ framework }) => [places.framework(framework.id), framework],
   "delete-framework": ({ id }) => [places.framework(id)],
   "put-role": ({ role }) => [places.role(role.name), role],

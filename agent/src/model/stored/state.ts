@@ -40,6 +40,7 @@ const collections: Readonly<Record<Collection, Kind & { readonly at: (name: stri
     services: { at: places.service, decode: decodeService },
     nodes: { at: places.node, decode: decodeNode, standIn: unreadableNode },
     gone: { at: places.gone, decode: decodeGone, standIn: (name) => ({ name, atMs: 0 }) },
+    revoked: { at: places.revoked, decode: decodeGone },
     frameworks: { at: places.framework, decode: decodeFramework, standIn: unreadableFramework },
     roles: { at: places.role, decode: decodeRole, standIn: unreadableRole },
     reserved: { at: places.reserved, decode: decodeReserved },

@@ -32,7 +32,12 @@ export async function firewallPart(context: PartContext): Promise<NodePart> {
   const table = config.firewall && nftTable(name);
   const terms = { address, apiPort: ports.api, ownPorts: ownPortsOf(config) };
   const openings = opens ? new HostOpenings(systemClock, hostFirewall(name), terms) : undefined;
-  const knock = knocker({ tls, address, port: ports.api });
+  const knock = knocker({
+    tls,
+    address,
+    port: ports.api,
+    removed: () => context.node().noteRemoval(),
+  });
   const bridges = bridgesOf({ socket: docker.socket, node });
   const firewall = new Firewall(
     { ...world, clock: systemClock, table, openings, knock, bridges },
@@ -40,7 +45,13 @@ export async function firewallPart(context: PartContext): Promise<NodePart> {
   );
   await firewall.close();
   return {
-    api: { greeted: hearKnocks(tls, (from) => firewall.admit(from)) },
+    api: {
+      greeted: hearKnocks(
+        tls,
+        (from) => firewall.admit(from),
+        (...shown) => context.node().refuses(...shown),
+      ),
+    },
     start: () => firewall.follow(context.node()),
     stop: () => firewall.stop(),
     beforeTaskStarts: (spec) => firewall.beforeStart(spec),

@@ -44,7 +44,7 @@ const verdicts = {
     pauseJob resumeJob backfill runs requestRun run stopRun retryRun runOutput startOneOff oneOff putOwner
     deleteOwner killInstance retireService deleteService deleteVolume deleteJob`),
   refused: words(`recover recoverConsul signRenewal runSelfTest callBack leave audit
-    reportAudit notify putNotify deleteNotify testNotify drainNode undrain forget objections shutdown
+    reportAudit notify putNotify deleteNotify testNotify drainNode undrain forget revokeNode objections shutdown
     putShutdown cancelShutdown transferMaster putVoters rotateKeys buildImage backup putRepository
     deleteRepository backups backUp downloadBackup uploadBackup planRestore restore resumeRestoredJobs
     whyFramework supply teardown role putRole deleteRole principals digestKey putPrincipal deletePrincipal
@@ -65,6 +65,7 @@ function inputsOf(scope: string, name: string): Record<string, object | string> 
     ...{ putService: definition, dryRun: definition, putJob: definition },
     putVolume: { name, scope, sizeMiB: 128 },
     putImage: { name, source: "", configs: ["{}"] },
+    revokeNode: { beforeMs: 1 },
     buildImage: { source: "", platforms: ["linux/amd64"], files: {}, args: {} },
     actOnVolume: { action: "snapshot" },
     backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },

@@ -49,6 +49,8 @@ export interface InstallOptions {
   readonly isOverSsh: boolean;
   /** The machine is a container, which starts the node by itself. */
   readonly comesWithContainer: boolean;
+  /** The machine may still have the files of a removed node, whose certificate is revoked. */
+  readonly isNew?: boolean;
   readonly now: Date;
   /** Reports progress. */
   readonly info: (message: string) => void;
@@ -186,7 +188,7 @@ async function certificateFor(
   const { facts, now } = options;
   const { authority } = facts.key;
   const request = certificateRequest(facts);
-  const present = presentPair(config);
+  const present = options.isNew ? undefined : presentPair(config);
   if (present && isCurrent(present, authority.certificate, request, now)) return present;
   return issueNodeCertificate(authority, request, now);
 }

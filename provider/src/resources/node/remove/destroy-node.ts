@@ -51,7 +51,7 @@ export async function destroyNode(
     if (access) await forgetNode(removal, access);
     removal.warn(
       `Node '${state.name}' was given up because its machine is lost`,
-      `${why}. If the machine comes back, its agent joins the cluster again. To clean up then, import the node with 'terraform import covey_node.NAME ${importId(state)}' and destroy it.`,
+      `${why}. If the machine comes back, the cluster refuses its agent, which then stops. Its disk has the cluster's token, so raise secretsVersion if somebody else may get that disk. To clean the machine, import the node with 'terraform import covey_node.NAME ${importId(state)}' and destroy it.`,
     );
   });
 }

@@ -1,3 +1,4 @@
+import { beginningMs } from "@covey/agent/x509";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isMissing } from "../../../client";
 import { reasonOf } from "../../../connection";
@@ -8,7 +9,7 @@ import type { Removal } from "./removal";
 const probeMs = 1000;
 
 /**
- * Makes the other nodes forget a node that has left; call it last, because a running agent would
+ * Revokes the certificate of a node that has left, and makes the others forget it; call it last, because a running agent would
  * join again. If the node was the master, the others first elect a new one. If too few voters are
  * left for that, the whole cluster is being destroyed, and nobody has to forget anything. The time
  * limit is separate, because even a late or interrupted destroy must not leave a dead node in the
@@ -22,6 +23,8 @@ export async function forgetNode(
   info("telling the cluster to forget the node");
   const client = clusterClient(access, othersOf(access));
   const end = performance.now() + timing.forgetMs;
+  // A node of the same name that this deploy makes has a later certificate.
+  const beforeMs = beginningMs(performance.timeOrigin);
   let why: unknown = "there was no time to ask";
   try {
     while (performance.now() < end) {
@@ -32,6 +35,10 @@ export async function forgetNode(
         return;
       }
       try {
+        // An agent of 0.5.0 lacks this route.
+        await client.revokeNode(name.node, { beforeMs }).catch((error: unknown) => {
+          if (!isMissing(error)) throw error;
+        });
         await client.forget(name.node);
         return;
       } catch (error) {
