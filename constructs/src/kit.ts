@@ -20,6 +20,7 @@ export { checked, isLate, product } from "./late";
 export { literal } from "./literal";
 export { nameForClients } from "./members/ground";
 export type { BasicGround, Ground } from "./members/ground";
+export type { IsolatedProps } from "./members/isolated";
 export type { MemberProps } from "./members/member-props";
 export { MemberSet } from "./members/member-set";
 export type { MemberCount, MemberDefinition } from "./members/member-set";

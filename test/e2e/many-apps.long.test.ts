@@ -139,7 +139,14 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
     const roles = "services,jobs,images,volumes";
     await covey("principals", "set", "ci", "--may", `launch=${roles}`, "--may", `read=${roles}`);
     key = await covey("principals", "key", "ci");
-    const limits = ["--scopes", "pr-*", "--domains", previews.map(domainOf).join()];
+    const limits = [
+      "--scopes",
+      "pr-*",
+      "--domains",
+      previews.map(domainOf).join(),
+      "--quota",
+      "cpus=2",
+    ];
     await covey(
       "principals",
       "set",
@@ -264,6 +271,69 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
     await waitToPass("the standing problem", patience, async () =>
       expect(await covey("why", "staging-worker")).toMatch(/from 'staging-worker' to .*'prod-web'/),
     );
+  });
+
+  it("a preview has a database and a queue of its own, whose superusers reach nothing of production", async () => {
+    const preview = site.withData(previewKey);
+    expectDone(await preview.deploy());
+    expectDone(await preview.terraform.plan());
+    const query = "select count(*) > 0 from wagtailcore_page";
+    expect(await inside("pr-data-db", "psql", "-Atd", "shop", "-c", query)).toBe("t");
+    const ofProduction = await runningTasks(/^(prod-web|prod-queue|db)$/);
+    const services = await covey.json("services");
+    const ways = ofProduction.flatMap(({ service, address, ports }) => {
+      const { sharedPorts = [] } = services.find(({ spec }) => spec.name === service)!.spec;
+      const all = [...sharedPorts, ...ports.map(({ hostPort }) => hostPort)];
+      return all.map((port) => ({ address, port }));
+    });
+    await expectReach(lab.host("h1"), ways, "open");
+    for (const from of ["pr-data-db", "pr-data-worker"]) await expectReach(from, ways, "refused");
+  });
+
+  it.each([
+    ["link", /may not name service 'db--primary'|sharedWith/],
+    ["path", /container\.volumes/],
+    ["host", /network "host"/],
+    ["room", /its quota is cpus=2/],
+  ])("the previews' key gets no way out by a %s", async (wish, refusal) => {
+    const { code, text } = await site.withData(previewKey, wish).deploy();
+    expect([code, text]).toEqual([1, expect.stringMatching(refusal)]);
+  });
+
+  it("the previews' key neither reads nor changes production by any command", async () => {
+    const asPreview = covey.with({ cwd: "/", env: { COVEY_ACCESS_KEY: previewKey }, flags: [] });
+    const commands = [
+      "exec prod-web true",
+      "logs prod-web",
+      "why prod-web",
+      "history prod-web",
+      "restart prod-web",
+      "rollback prod-web",
+      "scale prod-web 0",
+      "run prod-migrate",
+      "forward db",
+      "volumes show db",
+      "volumes export db -",
+      "drain node-1",
+      "forget node-1",
+      "principals",
+      "audit",
+      "backup",
+    ];
+    for (const command of commands) {
+      const { code, stderr } = await asPreview.tries(...command.split(" "));
+      expect([command, code > 0, stderr]).toEqual([
+        command,
+        true,
+        expect.stringMatching(/may not|there is no|no task/),
+      ]);
+    }
+    for (const list of ["services", "tasks", "jobs", "volumes", "images", "domains"])
+      expect(await asPreview(list)).not.toMatch(/prod|staging/);
+    expect(await asPreview("services")).toContain("pr-data-db");
+    await destroy(site.withData(previewKey));
+    expect((await runningTasks()).map(({ id }) => id).sort()).toEqual(tasksOfShop);
+    await expectProductionUndisturbed();
   });
 
   it("staging's password does not open production's database", async () => {

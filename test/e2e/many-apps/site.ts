@@ -90,6 +90,13 @@ export class Site {
     return new Stack(checkout, "blog-program.ts", stage, variables);
   }
 
+  /** A preview with data systems of its own, in the image of the shop. `wish` names a way out. */
+  withData(key: string, wish = ""): Stack {
+    const checkout = join(this.#folder, "with-data");
+    cpSync(join(this.shop.checkout, "app"), join(checkout, "app"), { recursive: true });
+    return new Stack(checkout, "data-program.ts", "pr-data", { WISH: wish, COVEY_ACCESS_KEY: key });
+  }
+
   /** Sets the address at which the cluster and the authority find these domains. */
   async point(domains: readonly string[], address: string): Promise<void> {
     for (const host of this.lab.hosts)

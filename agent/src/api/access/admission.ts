@@ -16,6 +16,7 @@ import { ownerVariable } from "../../model/volume/volume";
 import { type Admission, ControlError } from "../../ports/control";
 import type { Declarations } from "../../ports/control/operators";
 import type { Access } from "./access";
+import { isOwnRecipe } from "./own-recipe";
 
 export function admissionOf(access: Access, declarations: () => Declarations): Admission {
   return {
@@ -32,7 +33,8 @@ export function admissionOf(access: Access, declarations: () => Declarations): A
         refuseWithoutConsent(access, declared, reference, known);
       refuseBeyondQuota(access, limits, declared, known);
     },
-    buildOnNode: (image) => {
+    buildOnNode: (image, recipe) => {
+      if (isOwnRecipe(recipe)) return;
       access.demand("escape", "images", `build image '${image}' on a node`, image);
     },
     commandIn: (job, env) => {
@@ -85,7 +87,9 @@ function exitOf({ kind, spec }: Declared, known: Declarations | false): string |
 
 function demandExit(access: Access, { kind, spec }: Declared, exit: string | undefined): void {
   if (exit === undefined) return;
-  const what = `store ${kind} '${spec.name}' with ${exit}`;
+  const isSystem = kind === "service" && spec.network === "host" && spec.volumes !== undefined;
+  const hint = isSystem ? " (a PostgreSQL or Valkey with 'isolated: true' does without that)" : "";
+  const what = `store ${kind} '${spec.name}' with ${exit}${hint}`;
   access.demand("escape", roleOfKind(kind), what, spec.name);
 }
 

@@ -56,7 +56,7 @@ export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
   buildImage: {
     right: "launch",
     about: byName,
-    admitted: (admission, name) => admission.buildOnNode(name),
+    admitted: (admission, name, recipe) => admission.buildOnNode(name, recipe),
     doing: (name) => `build image '${name}'`,
     done: deployed,
   },
