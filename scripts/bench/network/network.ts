@@ -13,6 +13,8 @@ import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 
 const hosts = 3;
+/** Each has a task on the node that is measured, whose rules then hold them all. */
+const scopes = 50;
 const iperfPort = 5201;
 const networks = ["cluster", "bridge"] as const;
 type Network = (typeof networks)[number];
@@ -24,15 +26,30 @@ interface Site {
   readonly signal: AbortSignal;
 }
 
-/** In one cluster that enforces isolation, tasks on the cluster network take turns with tasks on the bridge. */
+/** Tasks on the cluster network take turns with tasks on the bridge, with each kind of isolation. */
 export async function runNetworkBench(rounds: number): Promise<Figure[]> {
   if (findProgram("iperf3") === undefined) await installPackages(["iperf3"]);
+  const enforced = await inCluster("enforce", (site) => measure(site, rounds));
+  const scoped = await inCluster("scopes", async (site) => {
+    for (let number = 0; number < scopes; number++) {
+      const scope = `scope${number}`;
+      await run(site, "node-1", { name: `${scope}-web`, scope, network: "cluster", cpus: 0.01 });
+    }
+    return measure(site, rounds);
+  });
+  return [...enforced, ...scoped.map((one) => ({ ...one, name: `${scopes} scopes: ${one.name}` }))];
+}
+
+function inCluster(
+  isolation: "enforce" | "scopes",
+  work: (site: Site) => Promise<Figure[]>,
+): Promise<Figure[]> {
   return withScratch(async (signal) => {
-    const cluster = new ChaosCluster(join(tmpdir(), "network"), "encryption", "enforce");
+    const cluster = new ChaosCluster(join(tmpdir(), "network"), "encryption", isolation);
     try {
       await cluster.up(hosts, 0, signal);
       await untilEncrypted(cluster, signal);
-      return await cluster.withClient((client) => measure({ cluster, client, signal }, rounds));
+      return await cluster.withClient((client) => work({ cluster, client, signal }));
     } finally {
       await cluster.down();
     }
@@ -106,14 +123,14 @@ async function linkOn(site: Site, network: Network): Promise<Tunnel> {
 async function run(
   site: Site,
   node: string,
-  service: Pick<ServiceInput, "name" | "network" | "links">,
+  service: Pick<ServiceInput, "name" | "network" | "links" | "scope"> & { readonly cpus?: number },
 ): Promise<void> {
   const { client, cluster } = site;
   await client.putService({
     image: cluster.image,
     command: ["sleep", "100000"],
     cpus: 0.25,
-    memMiB: 32,
+    memMiB: 16,
     killGraceMs: 0,
     ports: [{ name: "main", containerPort: iperfPort }],
     // The bench starts iperf in the container later.
