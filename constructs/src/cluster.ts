@@ -301,9 +301,14 @@ export class Cluster extends DeployTarget {
     return CephStorage.external(forSystems(this), name, props);
   }
 
-  /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
+  /** A secret that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
     return generatedSecret(purpose, this.resource.seed);
+  }
+
+  /** As `secretFor`, but a higher `secretsVersion` changes it. Encrypt no data with it. */
+  passwordFor(purpose: string): string {
+    return generatedSecret(purpose, this.resource.passwordSeed);
   }
 
   /**

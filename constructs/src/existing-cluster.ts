@@ -50,6 +50,7 @@ export class ExistingCluster extends DeployTarget {
     addJob: (name, props) => this.addJob(name, props),
     addVolume: (name, props) => this.addVolume(name, props),
     secretFor: (purpose) => this.secretFor(purpose),
+    passwordFor: (purpose) => this.passwordFor(purpose),
     requireFirewall: (title, why = "has no passwords") => {
       throw new Error(
         `${title} ${why}, and an ExistingCluster does not know whether cluster '${this.name}' has a firewall; add it in the program that has the Cluster`,
@@ -77,6 +78,11 @@ export class ExistingCluster extends DeployTarget {
 
   get hasNetwork(): boolean {
     return this.stackName !== undefined;
+  }
+
+  /** The same as `secretFor`, because a rotation of the cluster does not change this `seed`. */
+  passwordFor(purpose: string): string {
+    return this.secretFor(purpose);
   }
 
   /**

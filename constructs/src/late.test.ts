@@ -333,6 +333,7 @@ describe("whatever Terraform knows only later", () => {
       mayUpdate: ["fits"],
       content: { kind: "database", name: "shop", within: "db", startEmpty: true },
       scratch: ["/cache"],
+      keepsFormer: ["password"],
       rebalance: false,
       mayStop: { command: ["may"], timeoutMs: 1000 },
       beforeStop: { command: ["before"], timeoutMs: 1000 },

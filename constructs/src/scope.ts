@@ -70,6 +70,7 @@ export class Scope extends SystemTarget {
       addJob: (name, props) => ground.addJob(this.#fit(name), marked(withImage(props))),
       addVolume: (name, props) => ground.addVolume(this.#fit(name), marked(props)),
       secretFor: (purpose) => ground.secretFor(purpose),
+      passwordFor: (purpose) => ground.passwordFor(purpose),
       requireFirewall: (title, why) => ground.requireFirewall(title, why),
     };
   }
@@ -108,6 +109,11 @@ export class Scope extends SystemTarget {
   /** A password that is the same in every deploy of this scope, and another in each other scope. */
   secretFor(purpose: string): string {
     return this.#ground.secretFor(`scope/${this.name}/${purpose}`);
+  }
+
+  /** As `secretFor`, but a higher `secretsVersion` changes it. Encrypt no data with it. */
+  passwordFor(purpose: string): string {
+    return this.#ground.passwordFor(`scope/${this.name}/${purpose}`);
   }
 
   #newName(name: string): string {

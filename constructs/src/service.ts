@@ -137,6 +137,12 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly scratch?: readonly string[];
+  /**
+   * Names of `secrets` with which clients log in to this service. After a change, instances also find
+   * each earlier value as `/run/secrets/NAME.former-NN`, until no service or job has it.
+   * @default none
+   */
+  readonly keepsFormer?: readonly string[];
   /** Each tag is another DNS name of the service, `TAG.NAME.service.consul`. @default none */
   readonly tags?: readonly string[];
   /**
@@ -280,7 +286,14 @@ export class Service extends Workload implements Linkable {
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
       ...given(config, "isolated", "cloudMetadata"),
-      ...given(config, "sharedPorts", "publicSharedPorts", "formerImages", "scratch"),
+      ...given(
+        config,
+        "sharedPorts",
+        "publicSharedPorts",
+        "formerImages",
+        "scratch",
+        "keepsFormer",
+      ),
       ...this.ofDomains(config),
       ...this.ofSystems(config),
       ...this.optional(config),

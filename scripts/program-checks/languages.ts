@@ -39,7 +39,13 @@ const commandsByExtension: Readonly<Record<string, Commands>> = {
   },
   ".erl": async (files) => {
     const program = await fromDebian("escript", "erlang-base");
-    return files.map((file) => ({ program, args: ["-s", file] }));
+    const compiler = await fromDebian("erlc", "erlang-base");
+    // escript refuses a module without `main`.
+    return files.map((file) =>
+      /^-module\(/m.test(readFileSync(file, "utf8"))
+        ? { program: compiler, args: ["+strong_validation", file] }
+        : { program, args: ["-s", file] },
+    );
   },
   ".pl": async (files) => {
     const program = await fromDebian("perl", "perl");

@@ -22,6 +22,20 @@ const system = (name: string) => below("constructs", `systems/${name}/`);
 export const subjects: readonly Subject[] = [
   { sources: ["agent/src/"], tests: "simulations" },
   { sources: ["agent/src/", "provider/src/", "constructs/src/"], tests: "properties" },
+  {
+    sources: [
+      ...agent("model/former-secrets.ts frameworks/services/password-changes.ts"),
+      ...["postgres", "valkey", "rabbitmq"].flatMap(system),
+    ],
+    tests: "passwords",
+  },
+  {
+    sources: [
+      ...agent("model/node/revocation.ts adapters/firewall/knock.ts"),
+      ...provider("resources/node/remove/"),
+    ],
+    tests: "removed-node",
+  },
   { sources: agent("compat/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent(

@@ -353,6 +353,13 @@ const rows = {
       alert: { ofLostNode: "never" },
     },
     "not-linked": notLinked,
+    "former-password": {
+      meaning:
+        "A password of the service changed over ten minutes ago. The former one still works, because others have it.",
+      remedy:
+        "Deploy them with the new password. `covey restart NAME` ends the former one without them.",
+      page: "guides/passwords",
+    },
     retired: {
       meaning:
         "A deploy removed the service over ten minutes ago, but it keeps running because others use it.",

@@ -267,6 +267,12 @@ export interface ServiceView {
    */
   readonly retired?: { readonly users: readonly string[]; readonly isLasting: boolean } | undefined;
   /**
+   * Its former passwords still work, for these holders, such as `service 'shop'`. `isLasting`: for
+   * longer than a deploy takes. undefined: it has none.
+   */
+  readonly formerPasswords?:
+    { readonly holders: readonly string[]; readonly isLasting: boolean } | undefined;
+  /**
    * A node is lost or some instances have no place, and the present version is not the cause.
    * undefined: nothing is missing, or the version itself does not fit.
    */

@@ -6,8 +6,8 @@ import { instancesMost, scaleFields } from "./scale";
 import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
 import { askedFields, healthInputFields } from "./task/health";
-import { taskLimits } from "./task/limits";
-import { provisionInputFields } from "./task/provision";
+import { provisionLimits, taskLimits } from "./task/limits";
+import { provisionFields, provisionInputFields } from "./task/provision";
 import { protocols, templateFields } from "./task/task";
 import { volumePattern } from "./volume/mount";
 
@@ -287,6 +287,27 @@ export const serviceFields = {
     of: text({ pattern: containerPatterns.path }),
     max: taskLimits.volumes,
     says: "Folders whose files may end with their container. A new version is refused if its image has a `VOLUME` that is neither mounted nor within one of these.",
+  }),
+  keepsFormer: list({
+    inPlace: true,
+    optional: true,
+    since: "0.6.0",
+    withoutIt: "a changed password ends at once",
+    of: text({
+      pattern: { regex: /^\w[\w.-]{0,53}$/, rule: "a secret's name of at most 54 characters" },
+    }),
+    max: provisionLimits.secrets,
+    says: "Names of `secrets` with which clients log in to this service. After a change, instances also find each earlier value as `/run/secrets/NAME.former-NN`. When no service or job has one, the instances are replaced by ones without them. Default: none.",
+  }),
+  /** The earlier values of `keepsFormer` that clients may still have. */
+  formerSecrets: list({
+    inPlace: true,
+    internal: true,
+    optional: true,
+    since: "0.6.0",
+    withoutIt: "a changed password ends at once",
+    of: provisionFields.secrets.of,
+    max: provisionLimits.secrets,
   }),
   beforeUpdate: text({
     inPlace: true,

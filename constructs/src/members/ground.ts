@@ -17,6 +17,8 @@ export interface Ground {
   addJob(name: string, props: JobProps): Job;
   /** A secret that is the same in every deploy of this cluster. */
   secretFor(purpose: string): string;
+  /** As `secretFor`, but a higher `secretsVersion` changes it. */
+  passwordFor(purpose: string): string;
   /** Refuses a system without passwords, unless the cluster has `firewall` or `trustedNetwork`. `why` replaces "has no passwords" in the error. */
   requireFirewall(title: string, why?: string): void;
 }
@@ -36,6 +38,7 @@ export function forSystems(ground: Ground): Ground {
     addJob: (name, props) => ground.addJob(name, props),
     addVolume: (name, props) => ground.addVolume(name, props),
     secretFor: (purpose) => ground.secretFor(purpose),
+    passwordFor: (purpose) => ground.passwordFor(purpose),
     requireFirewall: (title, why) => ground.requireFirewall(title, why),
   };
 }

@@ -9,6 +9,7 @@ import { memberUnits, serviceUnits, volumeUnits } from "../units";
 import type { DataVolume, DataVolumeProps } from "../volume";
 import { inFull, type Units, type Written } from "../written";
 import { type BasicGround, nameForClients } from "./ground";
+import { inOwnNetwork } from "./isolated";
 import { type MemberProps, volumeProps } from "./member-props";
 import { type FirstNameProps, type Renaming, systemPartOf } from "./renames";
 
@@ -49,7 +50,8 @@ export interface MemberDefinition
   /** The command that starts a member, in place of the image's entrypoint. @default the image's */
   readonly start?: readonly string[];
   /**
-   * Files in `/run/secrets`. A value that is undefined is generated from the cluster's seed.
+   * Files in `/run/secrets`. A value that is undefined is generated. A rotation changes it if
+   * `keepsFormer` names it.
    * @default none
    */
   readonly passwords?: Readonly<Record<string, string | undefined>>;
@@ -98,6 +100,7 @@ export class MemberSet {
   readonly service: Service;
   readonly #passwords: Readonly<Record<string, string>>;
   readonly #hasNames: boolean;
+  readonly #isIsolated: boolean;
 
   /** @throws RangeError if the system does not work with this number of members */
   constructor(
@@ -117,8 +120,11 @@ export class MemberSet {
       );
     const part = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
     const { system, formerVolume } = takeOverOf(name, part, definition);
-    this.members = checkedMembers(this.title, props.members ?? members.default, members);
-    this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
+    this.#isIsolated = definition.isolated === true;
+    this.members = this.#isIsolated
+      ? checkedMembers(`${this.title} with isolated`, props.members ?? 1, { default: 1, most: 1 })
+      : checkedMembers(this.title, props.members ?? members.default, members);
+    this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition);
     this.#hasNames = volume.names === true;
     this.volume = cluster.addVolume(name, {
       ...(definition.disposable && { backup: false }),
@@ -128,7 +134,10 @@ export class MemberSet {
       members: this.members,
     });
     const service = this.#serviceProps(props, withRename(this.title, props, definition));
-    this.service = cluster.addService(name, { ...service, system });
+    this.service = cluster.addService(name, {
+      ...(this.#isIsolated ? inOwnNetwork(service) : service),
+      system,
+    });
     // Members pull their image one after the other, and each may have to copy the data. An apply
     // that makes no progress fails much sooner.
     this.service.resource.putTimeouts({ create: "30m", update: "2h" });
@@ -154,9 +163,25 @@ export class MemberSet {
     throw new Error(`${this.title}: its members have no lasting names; set names in its volume`);
   }
 
-  /** As `hostOf`, for a client's `env`: Terraform then deploys the client when the members are ready. */
+  /**
+   * As `hostOf`, for a client's `env`: Terraform then deploys the client when the members are ready.
+   * @throws Error if the member is isolated
+   */
   hostForClients(member?: number | string): string {
-    return hostName(nameForClients(this.service), member);
+    if (!this.#isIsolated) return hostName(nameForClients(this.service), member);
+    throw new Error(
+      `${this.title} is isolated, so its name in DNS does not lead to its port; give it to the client by uses: { NAME_URL: ... }, or by links and urlAt`,
+    );
+  }
+
+  /** The props and the host by which a service or job of the system itself reaches a member. */
+  wayTo(member: string): {
+    readonly host: string;
+    readonly props: Pick<ServiceProps, "network" | "links">;
+  } {
+    if (!this.#isIsolated)
+      return { host: this.hostForClients(member), props: { network: "bridge" } };
+    return { host: "member", props: { links: { member: `${this.service.link}--${member}` } } };
   }
 
   /** @throws Error if `passwords` has no such entry */
@@ -262,13 +287,14 @@ function hostName(service: string, member: number | string | undefined): string 
 function passwordsOf(
   cluster: BasicGround,
   purpose: string,
-  passwords: MemberDefinition["passwords"] = {},
+  { passwords = {}, keepsFormer = [] }: MemberDefinition,
 ): Record<string, string> {
+  const generated = (name: string): string => {
+    const whole = name === "password" ? purpose : `${purpose}/${name}`;
+    return keepsFormer.includes(name) ? cluster.passwordFor(whole) : cluster.secretFor(whole);
+  };
   return Object.fromEntries(
-    Object.entries(passwords).map(([name, value]) => [
-      name,
-      value ?? cluster.secretFor(name === "password" ? purpose : `${purpose}/${name}`),
-    ]),
+    Object.entries(passwords).map(([name, value]) => [name, value ?? generated(name)]),
   );
 }
 

@@ -44,7 +44,11 @@ const programOf =
       instances: 4,
       constraints: [Constraint.unique("node")],
     });
-    const volume = cluster.addVolume("data", { size: Size.mebibytes(64), form: "directory" });
+    const volume = cluster.addVolume("data", {
+      size: Size.mebibytes(64),
+      form: "directory",
+      constraints: [Constraint.like("node", "h4")],
+    });
     cluster.addService("db", {
       ...served,
       consulToken: true,
@@ -261,16 +265,31 @@ it("refuses while a node is dead, and takes that node back after its boot", asyn
   );
 });
 
-it("warns while a voter that died half-way is off, and completes after its boot", async () => {
+it("deploys a fix while a voter that died half-way is off, and completes after its boot", async () => {
   const before = await configOf("h1");
   write(4, "again");
   await deployHalfWay("SIGINT");
   const tokens = (await Promise.all(voters.map(configOf))).map(({ token }) => token);
   const victim = voters[tokens.lastIndexOf(before.token)] ?? "";
   await lab.host(victim).kill();
-  // The victim's state has the old key, with which no voter can be asked about its death.
-  expect((await startDeploy().ended).text).toContain(`Error: Node '${victim}': could not connect`);
-  expect((await project.plan()).text).toContain("The old secrets of cluster 'lab' may still work");
+  await waitFor("the voter's death", patience, async () => {
+    const living =
+      voters.find((one) => one !== victim && tokens[voters.indexOf(one)] !== before.token) ?? "";
+    const { text } = await ask({
+      host: lab.host(living).address,
+      port: 7440,
+      path: `/v1/nodes/${victim}`,
+      headers: { authorization: `Bearer ${(await configOf(living)).token}` },
+      tls: { servername: living, ca: [(await configOf(living)).tls.ca] },
+    });
+    return text.includes('"status":"dead"');
+  });
+  write(4, "fixed");
+  const fix = await startDeploy().ended;
+  expectDone(fix);
+  expect(fix.text).toContain(`Node '${victim}' is lost`);
+  expect(await place.covey("exec", "db", "printenv", "GREETING")).toBe("fixed\n");
+  expect(await statusesAt("h4", before)).toEqual([401, 403]);
   await lab.boot(victim);
   expectDone(await startDeploy().ended);
   expectDone(await project.plan());

@@ -42,6 +42,7 @@ export class ValkeyContainers {
     for (const [name, text] of Object.entries({
       password,
       members: secret,
+      group: secret,
       "settings.conf": settings,
     }))
       writeFileSync(join(secrets, name), text);

@@ -40,6 +40,7 @@ import { type Change, History } from "./versions/history";
 import { withPasswordsOf } from "./versions/present-passwords";
 import { MemberStops } from "./requests/member-stops";
 import { problemsOfServices } from "./views/problems";
+import { type Client, PasswordChanges } from "./password-changes";
 import { Reports } from "./reports";
 import { Retirement, type RetirementParts } from "./retirement";
 import type { Rollout } from "./views/rollout";
@@ -101,7 +102,7 @@ interface ServicesWorld {
     claim(spec: ServiceSpec, store: () => Promise<ServiceView>): Promise<ServiceView>;
     view(spec: ServiceSpec): ServiceView["routes"];
   };
-  readonly jobs?: RetirementParts["jobs"];
+  readonly jobs?: () => readonly Client[];
   /** Throws ControlError if the data of volumes needs the service. */
   readonly refuseRemoval?: (service: string) => void;
   /** Begins the step unless it has begun, and tells how it is. */
@@ -136,6 +137,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly loads: LoadWatch;
   private readonly crashes: CrashRecords;
   private readonly retirement: Retirement;
+  private readonly passwords: PasswordChanges;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
 
@@ -195,6 +197,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.loads = this.loadWatch(ask);
     this.crashes = new CrashRecords(host, (loop) => this.scheduler.inheritCrashes(loop));
     this.retirement = new Retirement(host, this.retirementParts());
+    this.passwords = this.passwordChanges();
     this.commands = this.commandsForUsers();
   }
 
@@ -240,6 +243,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       specs: this.specs,
       judgeAgain: (name) => this.tell((at) => this.scheduler.decideAgain(at, name)),
       evidence: (name) => this.queries.evidence(name, this.kernelView(), host.clock.wallMs()),
+      wayBack: (bad, good) => {
+        const renewed = this.passwords.spares(good) ? good : withPasswordsOf(bad, good);
+        return sameContainers(bad, renewed) ? good : renewed;
+      },
       tookBack: ({ bad, good, why }) => {
         const tookBack = specVersion(bad);
         const note = `version ${tookBack} was rolled back: ${why}`;
@@ -272,6 +279,24 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       remove: (name) => this.remove(name),
       forget: (name) => this.forget(name),
     };
+  }
+
+  private passwordChanges(): PasswordChanges {
+    return new PasswordChanges(this.host, {
+      jobs: this.world.jobs ?? (() => []),
+      isChanging: (spec) => {
+        const [version, running] = [specVersion(spec), this.queries.atWork(spec.name)];
+        const mayReturn = running.length > 0 && this.versions.fallback(spec, version) !== undefined;
+        return mayReturn || running.some((one) => one.version !== version);
+      },
+      end: async (before) => {
+        const after = { ...this.restarted(before), imageBuild: before.imageBuild };
+        await this.skipTrials(after);
+        await this.specs.add(before.name, (stored) => (stored === before ? after : stored));
+        if (this.host.desired().services[before.name]?.version === after.version)
+          this.history.note({ before, after, note: "its former passwords ended" });
+      },
+    });
   }
 
   private commandsForUsers(): ServicesCommands {
@@ -314,6 +339,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.loads.look(this.queries.scaling);
     if (authoritative) void this.crashes.read();
     if (authoritative) this.retirement.look();
+    if (authoritative) this.passwords.look();
     return calls;
   }
 
@@ -421,8 +447,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   /** Stores another definition of a service, and remembers who wanted it. */
-  private async commit(change: Change): Promise<ServiceView> {
-    await this.specs.put(change.after);
+  private async commit(change: Change, { endsFormer = false } = {}): Promise<ServiceView> {
+    await this.specs.put(change.after, { endsFormer });
     this.history.note(change);
     return inTurn(this.host, () => this.view(change.after.name));
   }
@@ -507,13 +533,20 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       await this.versions.promote(spec.name, specVersion(spec));
   }
 
+  /** For a version whose program has run before. */
+  private async skipTrials(spec: ServiceSpec): Promise<void> {
+    await this.skipCanary(spec);
+    if (spec.beforeUpdate !== undefined) await this.versions.skipJob(spec.name, specVersion(spec));
+  }
+
   /** Works like an update to a new version with the same content, so it takes the tag anew. */
   private async restart(name: string, by?: string): Promise<ServiceView> {
     const before = await this.stored(name, "restarted");
-    return this.commit({ before, after: this.restarted(before), by, note: "restarted" });
+    const after = this.restarted(before);
+    return this.commit({ before, after, by, note: "restarted" }, { endsFormer: true });
   }
 
-  private restarted(spec: ServiceSpec): ServiceSpec {
+  private restarted({ formerSecrets: _former, ...spec }: ServiceSpec): ServiceSpec {
     return { ...spec, version: this.host.random.hex(6), imageBuild: undefined };
   }
 
@@ -561,8 +594,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         `version '${version}' of service '${name}' differs only in a password of 'uses', which its database does not accept: choose another version from 'covey history ${name}' by --to, or change the password back in the program`,
       );
     const after = await this.equipped(renewed);
-    await this.skipCanary(after);
-    if (after.beforeUpdate !== undefined) await this.versions.skipJob(name, specVersion(after));
+    await this.skipTrials(after);
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
   }
@@ -660,6 +692,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       ...(!kernel.recovering && this.unfinishedOf(stored, view)),
       ...(stored && this.publishingOf(stored)),
       ...this.retirement.viewOf(name),
+      ...this.passwords.viewOf(name),
     };
   }
 

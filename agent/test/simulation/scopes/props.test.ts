@@ -140,7 +140,7 @@ const naming: Rows = {
 const inside =
   `name stack sharedWith instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
   killGraceMs containerLabels dnsNames mayStop beforeStop problems loadCommand consulToken constraints tags exclusive
-  scratch nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
+  scratch keepsFormer nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
   schedule timeZone retries retryDelayMs timeoutMs startWithinMs missed missedWithinMs mayRepeat parallel keep
   sizeMiB form access members names essential replaceAfterMs owner snapshots onNodeGone onDestroy deleteAfterMs
   provision.pull provision.secretAccess provision.secretEnv provision.files provision.registryAuth provision.secrets

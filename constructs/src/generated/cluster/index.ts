@@ -506,6 +506,11 @@ export class Cluster extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // password_seed - computed: true, optional: false, required: false
+  public get passwordSeed() {
+    return this.getStringAttribute('password_seed');
+  }
+
   // secrets_version - computed: true, optional: true, required: false
   private _secretsVersion?: number;
   public get secretsVersion() {

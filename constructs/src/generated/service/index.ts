@@ -109,6 +109,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly isolated?: boolean | cdktf.IResolvable;
   /**
+  * Names of `secrets` with which clients log in to this service. After a change, instances also find each earlier value as `/run/secrets/NAME.former-NN`. When no service or job has one, the instances are replaced by ones without them. Default: none.
+  */
+  readonly keepsFormer?: string[];
+  /**
   * Time between the signal to end (TERM) and the one that kills (KILL).
   */
   readonly killGraceMs?: number;
@@ -7252,6 +7256,7 @@ export class Service extends cdktf.TerraformResource {
     this._image = config.image;
     this._instances = config.instances;
     this._isolated = config.isolated;
+    this._keepsFormer = config.keepsFormer;
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
     this._last = config.last;
@@ -7704,6 +7709,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get isolatedInput() {
     return this._isolated;
+  }
+
+  // keeps_former - computed: false, optional: true, required: false
+  private _keepsFormer?: string[];
+  public get keepsFormer() {
+    return this.getListAttribute('keeps_former');
+  }
+  public set keepsFormer(value: string[]) {
+    this._keepsFormer = value;
+  }
+  public resetKeepsFormer() {
+    this._keepsFormer = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get keepsFormerInput() {
+    return this._keepsFormer;
   }
 
   // kill_grace_ms - computed: true, optional: true, required: false
@@ -8363,6 +8384,7 @@ export class Service extends cdktf.TerraformResource {
       image: cdktf.stringToTerraform(this._image),
       instances: cdktf.numberToTerraform(this._instances),
       isolated: cdktf.booleanToTerraform(this._isolated),
+      keeps_former: cdktf.listMapper(cdktf.stringToTerraform, false)(this._keepsFormer),
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
       last: cdktf.stringToTerraform(this._last),
@@ -8556,6 +8578,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      keeps_former: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._keepsFormer),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       kill_grace_ms: {
         value: cdktf.numberToHclTerraform(this._killGraceMs),

@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import { Annotations } from "../../engine";
-import { defaultPort, given, Health, loginInUrl, MemberSet, Size } from "../../kit";
+import { defaultPort, File, given, Health, loginInUrl, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
   DataVolumeProps,
   BasicGround,
+  IsolatedProps,
   MemberDefinition,
   MemberProps,
   Service,
@@ -25,6 +26,7 @@ export interface PostgresProps
   extends
     Omit<MemberProps, "image">,
     ImageProps,
+    IsolatedProps,
     VersionProps,
     RecoveryProps,
     Pick<DataVolumeProps, (typeof ofData)[number]> {
@@ -66,7 +68,11 @@ export class Postgres implements Usable {
   readonly #databases = new Map<string, string>();
 
   constructor(cluster: BasicGround, name: string, written: PostgresProps) {
-    const props = { ...written, ...recoveryOf(`PostgreSQL '${name}'`, written, cluster) };
+    const props = {
+      ...(written.isolated && { members: 1 }),
+      ...written,
+      ...recoveryOf(`PostgreSQL '${name}'`, written, cluster),
+    };
     this.port = props.port ?? defaultPort(cluster, name, 5432);
     this.#set = new MemberSet(
       cluster,
@@ -136,6 +142,7 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
     members,
     ...defaultImageOf(name, props),
     ...version,
+    ...given(props, "isolated"),
     cpus: 0.25,
     memory,
     dataAt: "/data",
@@ -156,6 +163,8 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
     consulToken: true,
     secretAccess: { mode: "400" },
     passwords: { password: props.password, members: undefined },
+    keepsFormer: ["password", "members"],
+    files: { "/etc/pam.d/covey": File.program(join(__dirname, "program/pam.conf")) },
     env: {
       PGHOST: "/tmp",
       PGUSER: "postgres",

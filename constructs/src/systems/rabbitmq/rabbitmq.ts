@@ -100,7 +100,7 @@ export class RabbitMQ implements Usable {
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
   constructor(cluster: BasicGround, name: string, props: RabbitMQProps) {
     this.port = props.port ?? defaultPort(cluster, name, 5672);
-    this.metricsPassword = props.metricsPassword ?? cluster.secretFor(`rabbitmq/${name}/metrics`);
+    this.metricsPassword = props.metricsPassword ?? cluster.passwordFor(`rabbitmq/${name}/metrics`);
     const erlang = erlangOf(cluster, name, props);
     const brokers = new MemberSet(cluster, name, props, this.#definition(name, erlang, props));
     this.#brokers = brokers;
@@ -187,6 +187,7 @@ export class RabbitMQ implements Usable {
         RABBITMQ_ENABLED_PLUGINS_FILE: "/tmp/enabled_plugins",
       },
       passwords: { password: props.password, "metrics-password": this.metricsPassword },
+      keepsFormer: ["password", "metrics-password"],
       secrets: {
         ...common.secrets,
         "rabbitmq.conf": rabbitmqConf({ name, user: this.user, port, memory }, settings),

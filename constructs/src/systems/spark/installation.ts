@@ -36,7 +36,7 @@ export class Installation {
   readonly #conf: Settings;
 
   constructor(
-    cluster: Pick<Ground, "secretFor" | "scopeName">,
+    cluster: Pick<Ground, "secretFor" | "passwordFor" | "scopeName">,
     readonly name: string,
     readonly props: SparkProps,
   ) {
@@ -46,7 +46,7 @@ export class Installation {
     this.port = props.port ?? defaultPort(cluster, name, 7077);
     this.webPort = props.webPort ?? defaultPort(cluster, name, 8080);
     this.webPassword = checked(
-      props.webPassword ?? cluster.secretFor(`spark/${name}/web`),
+      props.webPassword ?? cluster.passwordFor(`spark/${name}/web`),
       (known) => known !== "",
       () => new Error(`${this.title}: webPassword is empty; leave it out to get a generated one`),
     );

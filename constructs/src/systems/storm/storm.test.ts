@@ -100,7 +100,7 @@ describe("Storm", () => {
       "storm 46183617a218",
       "storm-supervisor 12f70a753caf",
       "storm-keeper a123d5bc66e6",
-      "storm-ui a4a5091bf005",
+      "storm-ui 4cdc55440bca",
       "storm-clicks e59198e4a601",
     ]);
   });

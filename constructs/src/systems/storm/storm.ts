@@ -49,7 +49,7 @@ export class Storm {
     this.metrics = `${name}-keeper.service.consul`;
     this.link = `${this.nimbuses.link}--leader`;
     this.webPassword = checked(
-      props.webPassword ?? cluster.secretFor(`storm/${name}/web`),
+      props.webPassword ?? cluster.passwordFor(`storm/${name}/web`),
       (known) => known !== "",
       () => new Error(`${storm.title}: webPassword is empty; leave it out to get a generated one`),
     );

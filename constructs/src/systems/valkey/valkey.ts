@@ -16,6 +16,7 @@ import type {
   DataVolume,
   DataVolumeProps,
   Image,
+  IsolatedProps,
   MemberDefinition,
   MemberProps,
   Service,
@@ -26,7 +27,8 @@ import { settingsFile, type ValkeySettings } from "./settings";
 
 const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
 
-export interface ValkeyProps extends MemberProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
+export interface ValkeyProps
+  extends MemberProps, IsolatedProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
   /** 1, or 3 for failover. A change keeps the data. @default 3 */
   readonly members?: number;
   /** The password of the user `default`. @default generated from the cluster's seed */
@@ -57,8 +59,6 @@ export class Valkey implements Usable {
   readonly primary: string;
   /** For `links` of a client: the primary. */
   readonly link: string;
-  /** For `secretEnv` of a client without a link. It leads to the primary's name in DNS. */
-  readonly url: string;
   readonly #set: MemberSet;
   readonly #login: string;
 
@@ -73,21 +73,26 @@ export class Valkey implements Usable {
         : peerPortFor(title, props.port));
     if (peerPort === this.port && !isLate(peerPort))
       throw new Error(`${title}: port and peerPort are both ${peerPort}; give one another number`);
-    this.#set = new MemberSet(
-      cluster,
-      name,
-      props,
-      membersOf(title, { ...(cluster.backup && { backup: {} }), ...props }, this.port, peerPort),
-    );
+    const usuals = { ...(cluster.backup && { backup: {} }), ...(props.isolated && { members: 1 }) };
+    const definition = membersOf(title, { ...usuals, ...props }, this.port, peerPort);
+    this.#set = new MemberSet(cluster, name, props, {
+      ...definition,
+      // Members recognize each other by it, also while their password changes.
+      secrets: { ...definition.secrets, group: cluster.secretFor(`valkey/${name}/members`) },
+    });
     this.volume = this.#set.volume;
     this.service = this.#set.service;
     this.password = this.#set.password();
     this.primary = this.#set.hostOf("primary");
     this.link = `${this.service.link}--primary`;
     this.#login = loginInUrl("default", props.password, this.password);
-    this.url = this.urlAt(this.#set.hostForClients("primary"));
     const shortage = shortageOf(props);
     if (shortage) Annotations.of(this.service).addWarning(`${title}: ${shortage}`);
+  }
+
+  /** For `secretEnv` of a client without a link. It leads to the primary's name in DNS. */
+  get url(): string {
+    return this.urlAt(this.#set.hostForClients("primary"));
   }
 
   /** As `url`, for a client that has Valkey under this name in its `links`. */
@@ -138,6 +143,7 @@ function membersOf(
     title: "Valkey",
     members,
     ...defaultImages.valkey,
+    ...given(props, "isolated"),
     cpus: 0.1,
     memory,
     dataAt: "/data",
@@ -156,6 +162,7 @@ function membersOf(
     sharedPorts: [port, peerPort],
     ports: [{ name: "status", port: 0 }],
     passwords: { password, members: undefined },
+    keepsFormer: ["password", "members"],
     secrets: { "settings.conf": settingsFile(title, memory, settings) },
     env: {
       MEMBERS: `${props.members ?? members.default}`,

@@ -18,7 +18,7 @@ import type { ProviderData } from "../provider-data";
 import { forgetJournal, introduceSecrets, makeSecrets } from "../rotation/introduce";
 import { changeVoters, votersNow } from "./change-voters";
 import { foundersOf, isMajorityKept, isSame } from "./founders";
-import { planSecrets } from "./plan-secrets";
+import { planSecrets, seedsOf } from "./plan-secrets";
 import { clusterSchema, managedConsul } from "./schema";
 import type { ClusterModel, ClusterPlan } from "./schema";
 
@@ -39,8 +39,8 @@ export const clusterResource = withProviderData<ProviderData>().resource({
     const key = keyOf(state);
     context.providerData.recoveryFiles?.follow(context, present(state.join_key, "join_key"));
     await forgetJournal(key);
-    // The states of earlier releases lack these two.
-    return { ...state, secrets_version: key.secretsVersion ?? 1, seed: seedOf(key) };
+    // The states of earlier releases lack these.
+    return { ...state, secrets_version: key.secretsVersion ?? 1, ...seedsOf(key) };
   },
 
   async update(context, plan, prior) {
@@ -149,7 +149,7 @@ function withDerived(model: ClusterModel, prior?: JoinKey): ClusterModel {
     ...model,
     id: model.name,
     endpoints: endpointsOf(model.voters),
-    seed: seedOf(key),
+    ...seedsOf(key),
     access_key: encodeAccessKey(accessKeyOf(key)),
     join_key: encodeJoinKey(key),
   };
@@ -191,6 +191,7 @@ function joinKeyOf(model: ClusterModel, prior: JoinKey | undefined): JoinKey {
     token: present(model.token, "token"),
     ...(model.secrets_version > 1 && { secretsVersion: model.secrets_version }),
     seed: prior?.seed,
+    passwordSeed: prior?.passwordSeed,
     formerAuthorities: prior?.formerAuthorities,
     consul: consulOf(model.consul),
     // The schema's validator allows only these values.
@@ -230,6 +231,7 @@ async function importCluster(path: string): Promise<ClusterModel> {
       secrets_version: key.secretsVersion ?? 1,
       ...attributesOf(key),
       seed: null,
+      password_seed: null,
       access_key: null,
       join_key: null,
     },

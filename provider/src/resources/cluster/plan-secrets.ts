@@ -3,9 +3,13 @@ import { seedOf } from "../keys/access-key";
 import type { JoinKey } from "../keys/join-key";
 import type { ClusterPlan } from "./schema";
 
+export function seedsOf(key: JoinKey): { readonly seed: string; readonly password_seed: string } {
+  return { seed: seedOf(key), password_seed: key.passwordSeed ?? seedOf(key) };
+}
+
 /**
  * Plans the secrets as unknown if `secrets_version` rises. The seed stays known, so that the plan
- * shows no change of generated passwords.
+ * shows no change of the secrets that last.
  * @throws PluginError if it falls, as it does when somebody deploys an outdated program
  */
 export function planSecrets(
@@ -16,7 +20,7 @@ export function planSecrets(
   if (prior?.cluster !== planned.name) return planned;
   const { cluster, secretsVersion: present = 1 } = prior;
   const wanted = planned.secrets_version;
-  const kept = { ...planned, seed: seedOf(prior) };
+  const kept = { ...planned, ...seedsOf(prior) };
   if (wanted === present) return kept;
   if (!isUnknown(wanted) && wanted < present)
     throw new PluginError(
@@ -26,7 +30,7 @@ export function planSecrets(
     );
   diagnostics.warn(
     `Cluster '${cluster}' gets new secrets`,
-    "The plan shows all of its resources, because their key changes. That restarts the agents, but no task. Clients outside this program then need the new token and the new authority's certificate.",
+    "The plan shows all of its resources, because their key changes. That restarts the agents. Databases, queues and their clients get new generated passwords, each by a rolling update. Clients outside this program then need those, the new token and the new authority's certificate.",
   );
   return {
     ...kept,
@@ -34,5 +38,6 @@ export function planSecrets(
     ca_private_key: UNKNOWN,
     gossip_key: UNKNOWN,
     token: UNKNOWN,
+    password_seed: UNKNOWN,
   };
 }

@@ -228,7 +228,11 @@ export const clusterSchema = {
     seed: string({
       ...seed,
       description:
-        "The cluster's first token, which stays when `secrets_version` rises. Derive passwords from it, not from `token`.",
+        "The cluster's first token, which stays when `secrets_version` rises. Derive keys that must never change from it, not from `token`.",
+    }),
+    password_seed: string({
+      ...secret,
+      description: "Derive passwords from it, so that a rotation changes them too.",
     }),
     access_key: string({
       computed: true,

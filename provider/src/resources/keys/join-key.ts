@@ -39,8 +39,10 @@ export interface JoinKey {
   readonly token: string;
   /** `secrets_version`; undefined: 1. */
   readonly secretsVersion?: number | undefined;
-  /** The first token, if it has been replaced. Generated passwords follow from it. */
+  /** The first token, if it has been replaced. Lasting secrets follow from it. */
   readonly seed?: string | undefined;
+  /** Generated passwords follow from it. undefined: from the first token. */
+  readonly passwordSeed?: string | undefined;
   /** Fingerprints of the replaced authorities, the oldest first. */
   readonly formerAuthorities?: readonly string[] | undefined;
   readonly consul: ConsulSettings;
@@ -77,6 +79,7 @@ export function decodeJoinKey(text: string): JoinKey {
       seed: facts.string("seed"),
       formerAuthorities: facts.strings("formerAuthorities"),
     }),
+    ...(facts.has("passwordSeed") && { passwordSeed: facts.string("passwordSeed") }),
     consul: decodeConsul(facts.object("consul")),
     ...(facts.has("mesh") && { mesh: decodeMesh(facts.string("mesh")) }),
     ...(commandImage !== undefined && { commandImage }),
@@ -131,6 +134,11 @@ export function accessKeyOf(key: JoinKey): AccessKey {
 export function consulGossipKey(gossipKey: string): string {
   const secret = Buffer.from(gossipKey, "base64");
   return Buffer.from(hkdfSync("sha256", secret, "", "covey consul gossip", 32)).toString("base64");
+}
+
+/** A deploy that continues a rotation finds the same one. It does not reveal the token. */
+export function passwordSeedFor({ token }: Secrets): string {
+  return Buffer.from(hkdfSync("sha256", token, "", "covey passwords", 32)).toString("hex");
 }
 
 export function externalConsul(

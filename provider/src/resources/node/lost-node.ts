@@ -4,11 +4,15 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { InstallError } from "../../connection";
-import { UNKNOWN } from "../../plugin";
+import { isUnknown, UNKNOWN } from "../../plugin";
+import { decodeJoinKey } from "../keys/join-key";
+import { deadlineIn, pause } from "../waiting";
 import type { Context } from "./engine-of";
 import { accessInState } from "./node-access";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { type Standing, standingOf } from "./standing";
+
+const masterWithinMs = 30_000;
 
 /** A failed look at a node's machine. */
 export interface Failure {
@@ -38,6 +42,13 @@ export async function unread(
   return isBack ? { ...state, status: "alive" } : state;
 }
 
+/** After a rotation the refresh cannot ask about a node's death, because its state has the old key. */
+export function mayBeLost({ cluster }: Pick<NodePlan, "cluster">, before: NodeModel): boolean {
+  if (before.status === "lost" || isUnknown(cluster)) return true;
+  const token = accessInState(before)?.token;
+  return token !== undefined && token !== decodeJoinKey(cluster).token;
+}
+
 /** A lost node makes no plan by itself. If something else changes, only the apply knows its status. */
 export function planOfLost(plan: NodePlan, prior: NodeModel): NodePlan {
   const isUnchanged = isDeepStrictEqual({ ...plan, status: prior.status }, { ...prior });
@@ -50,7 +61,14 @@ export async function isStillLost(
   node: NodeModel,
   failure: Failure,
 ): Promise<boolean> {
-  return warnsIfLost(context, node, failure, await askAbout(context, node));
+  // The same deploy may be restarting another voter, without which the cluster has no master.
+  const deadline = deadlineIn(masterWithinMs, context.signal);
+  let standing = await askAbout(context, node);
+  while (standing === undefined && !deadline.signal.aborted) {
+    await pause(context.providerData.nodeTiming.pollMs, deadline);
+    standing = await askAbout(context, node);
+  }
+  return warnsIfLost(context, node, failure, standing);
 }
 
 /** Adds the way out to the error of a machine that answers in place of a dead node's. */

@@ -34,7 +34,7 @@ import { installNode, prepareNode } from "./install/install-node";
 import type { InstallOptions, Prepared } from "./install/install-node";
 import { accessOf } from "./node-access";
 import { awaitMachine } from "./install/new-machine";
-import { askAbout, isStillLost, planOfLost, withWayOut } from "./lost-node";
+import { askAbout, isStillLost, mayBeLost, planOfLost, withWayOut } from "./lost-node";
 import { checkMachine, prepareMachine } from "./machine-needs";
 import { isInstalledAt } from "./new-ssh-address";
 import { planNode } from "./node-plan";
@@ -75,7 +75,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       await destroyNode(context, before, limitOf(plan, "update"));
       context.saveState({ ...plan, status: "down" });
       await machineOf(context, plan, "update");
-    } else if (before.status === "lost" && (await staysAway(context, plan)))
+    } else if (mayBeLost(plan, before) && (await staysAway(context, plan)))
       return { ...plan, runtime_hash: plan.runtime_hash ?? state.runtime_hash, status: "lost" };
     return settle(context, plan, "update", (install) => inTurn(context, plan, install));
   },
@@ -91,7 +91,8 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       throw new PluginError(summary, detail, path);
     }
     const { prior } = request;
-    const plan = prior?.status === "lost" ? planOfLost(planned.plan, prior) : planned.plan;
+    const plan =
+      prior && mayBeLost(planned.plan, prior) ? planOfLost(planned.plan, prior) : planned.plan;
     if (prior?.status === "refused") await checkLogin(context, plan, prior);
     if (prior) await refuseHarmfulMove(context, plan, prior);
     if (prior) await checkUpgrade(context, plan, prior);
@@ -194,7 +195,10 @@ async function settle(
       async (machine) => {
         const { connection } = machine;
         await prepareMachine(context, connection, plan, operation === "create");
-        const options = await installOptions(context, plan, machine);
+        const options = {
+          ...(await installOptions(context, plan, machine)),
+          isNew: operation === "create",
+        };
         runtime_hash ??= options.runtime.hash;
         context.log.info(`node ${plan.name}: checking ${connection.description}`);
         const prepared = await prepareNode(options);

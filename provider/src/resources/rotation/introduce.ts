@@ -5,7 +5,7 @@ import { UnreachableError } from "../../client";
 import { fingerprint, issueNodeCertificate, makeAuthority } from "../../connection";
 import { PluginError, type ResourceContext } from "../../plugin";
 import { seedOf } from "../keys/access-key";
-import { consulGossipKey, type JoinKey, type Secrets } from "../keys/join-key";
+import { consulGossipKey, type JoinKey, passwordSeedFor, type Secrets } from "../keys/join-key";
 import { certificateRequest } from "../node/install/agent-config";
 import { progressOf } from "../progress";
 import type { ProviderData } from "../provider-data";
@@ -60,7 +60,13 @@ export async function introduceSecrets(
     },
   );
   const formerAuthorities = [...(key.formerAuthorities ?? []), replaced];
-  return { ...key, ...next, seed: seedOf(key), formerAuthorities };
+  return {
+    ...key,
+    ...next,
+    seed: seedOf(key),
+    passwordSeed: passwordSeedFor(next),
+    formerAuthorities,
+  };
 }
 
 /** Call this with a key from the saved state, which makes the journal needless. */
@@ -79,7 +85,7 @@ async function takeStep(
   }
 }
 
-/** Continues with the journal's secrets if an agent uses them. Otherwise checks the cluster and makes new ones. */
+/** Continues with the journal's secrets if an agent has them. Otherwise checks the cluster and makes new ones. */
 async function prepare(
   context: Context,
   key: JoinKey,
@@ -89,11 +95,12 @@ async function prepare(
   const kept = await journal.read();
   const agents = new Agents(key, context.signal, kept);
   const { living, dead } = await agents.survey();
-  const views: SecretsView[] = [];
-  for (const agent of living)
-    views.push(await agents.ask(agent, (client, call) => client.secrets(call)));
-  if (kept && views.some(({ authority }) => authority === kept.authority.certificate))
-    return { next: kept, living };
+  const { views, answering, silence } = await viewsOf(agents, living);
+  const hasBegun = ({ stage, authority }: SecretsView): boolean =>
+    stage === "trusting" || authority === kept?.authority.certificate;
+  // A node that has stopped since then gets the new secrets with its update.
+  if (kept && views.some(hasBegun)) return { next: kept, living: answering };
+  if (silence) throw silence;
   const refuse = (why: string): PluginError =>
     new PluginError(`Cluster '${key.cluster}' cannot get new secrets`, why, ["secrets_version"]);
   if (dead.length > 0)
@@ -113,6 +120,21 @@ async function prepare(
   const next = await makeSecrets(key.cluster, version, context.providerData.now());
   await journal.write(next);
   return { next, living };
+}
+
+/** The mesh counts an agent as alive for a while after a killed deploy has stopped it. */
+async function viewsOf(agents: Agents, living: readonly Agent[]) {
+  const [views, answering]: [SecretsView[], Agent[]] = [[], []];
+  let silence: PluginError | undefined;
+  for (const agent of living)
+    try {
+      views.push(await agents.ask(agent, (client, call) => client.secrets(call)));
+      answering.push(agent);
+    } catch (error) {
+      if (!(error instanceof PluginError && error.cause instanceof UnreachableError)) throw error;
+      silence ??= error;
+    }
+  return { views, answering, silence };
 }
 
 function withWayOut(error: unknown, key: JoinKey, journal: Journal): unknown {

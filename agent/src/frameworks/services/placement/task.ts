@@ -1,3 +1,4 @@
+import { withFormerFiles } from "../../../model/former-secrets";
 import { leastOf } from "../../../model/scale";
 import type { ServiceSpec } from "../../../model/service";
 import { servicesRole } from "../../../model/sharing/role";
@@ -54,7 +55,7 @@ export function taskBuilder(
 /** The other fields that the service sets. */
 function moreFieldsOf(spec: ServiceSpec): object | undefined {
   const { image, command, env, cpus, memMiB, network, health, readiness, killGraceMs, ...others } =
-    templateOf(spec);
+    templateOf(spec.formerSecrets ? { ...spec, provision: withFormerFiles(spec) } : spec);
   const { memLimitMiB, container, ...more } = others;
   return Object.keys(more).length === 0 ? undefined : more;
 }

@@ -38,6 +38,8 @@ interface Owner {
   /** Called when the records are known, and when a service may be judged again. Without a name: all. */
   judgeAgain(service?: string): void;
   evidence(service: string): Evidence;
+  /** The good version, with the bad one's passwords if its own have ended. */
+  wayBack(bad: ServiceSpec, good: ServiceSpec): ServiceSpec;
   tookBack(change: TakenBack): void;
 }
 
@@ -248,22 +250,26 @@ export class GoodVersions {
   private async bringBack(name: string, from: string, why: string): Promise<void> {
     const kept = await this.readGood(name);
     if (!kept) return;
-    const { spec, version: to } = kept;
+    const earlier = { ...readStored(serviceFields, kept.spec), version: kept.version };
+    const spec = this.owner.wayBack(this.host.desired().services[name] ?? earlier, earlier);
+    const to = specVersion(spec);
     const back = { from, to, why, atMs: this.host.clock.wallMs(), ...this.owner.evidence(name) };
-    // If the bad version is deployed again, it is tried out again.
+    // If the bad version is deployed again, it is tried out again. The good program needs no trial.
+    const promoted = to === kept.version ? undefined : to;
     const changes = new Map([
       [`back/${name}`, JSON.stringify(back)],
-      [`promoted/${name}`, undefined],
-      [`promoted/${pastJob(name)}`, undefined],
+      [`promoted/${name}`, promoted],
+      [`promoted/${pastJob(name)}`, promoted],
     ]);
     // First the reason: whoever sees the old version back must find it.
     if (!(await this.write(name, changes))) return;
     this.back.set(name, back);
-    this.promoted.delete(name);
-    this.promoted.delete(pastJob(name));
+    for (const key of [name, pastJob(name)])
+      if (promoted === undefined) this.promoted.delete(key);
+      else this.promoted.set(key, promoted);
     const present = this.host.desired().services[name];
     if (!present || specVersion(present) !== from) return;
-    const good = withDomainsOf(present, { ...readStored(serviceFields, spec), version: to });
+    const good = withDomainsOf(present, spec);
     await this.owner.specs.put(good).then(
       () => this.owner.tookBack({ bad: present, good, why }),
       (error: unknown) => this.failed(error),

@@ -1,4 +1,5 @@
 import type { DesiredChange } from "../../../model/desired-state";
+import { formerSecretsOf } from "../../../model/former-secrets";
 import type { ServiceSpec } from "../../../model/service";
 import type { FrameworkHost } from "../../../ports/framework";
 import { isUnread } from "../state/unread";
@@ -16,11 +17,16 @@ export class SpecWriter {
 
   constructor(private readonly host: Host) {}
 
-  put(wanted: ServiceSpec): Promise<void> {
-    // A definition that a rollback brings back may be older than the mark, or have one that is gone.
-    const { retired } = this.host.desired().services[wanted.name] ?? {};
-    const { retired: _former, ...rest } = wanted;
-    const spec = { ...rest, ...(retired && { retired }) };
+  put(wanted: ServiceSpec, { endsFormer = false } = {}): Promise<void> {
+    // A definition that a rollback brings back may be older than these facts, or have ones that are gone.
+    const stored = this.host.desired().services[wanted.name];
+    const { retired: _retired, formerSecrets: _former, ...rest } = wanted;
+    const formerSecrets = endsFormer ? [] : formerSecretsOf(stored, wanted);
+    const spec = {
+      ...rest,
+      ...(stored?.retired && { retired: true }),
+      ...(formerSecrets.length > 0 && { formerSecrets }),
+    };
     return this.write(spec.name, { kind: "put-service", spec });
   }
 

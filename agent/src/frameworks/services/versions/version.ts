@@ -22,8 +22,8 @@ export function specVersion(spec: ServiceSpec): string {
   const known = versions.get(spec);
   if (known !== undefined) return known;
   const provision = shownProvision(spec.provision);
-  // A master of 0.5.0 does not know `scratch`, and must find the same version.
-  const uncounted = { instances: undefined, scratch: undefined };
+  // A master of 0.5.0 does not know `scratch` and `keepsFormer`, and must find the same version.
+  const uncounted = { instances: undefined, scratch: undefined, keepsFormer: undefined };
   const version = fingerprint({ ...asWritten(spec), ...checksOf(spec), provision, ...uncounted });
   versions.set(spec, version);
   return version;
@@ -45,6 +45,7 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
     imageBuild: _build,
     marathon: _app,
     retired: _retired,
+    formerSecrets: _former,
     ...written
   } = spec;
   return written;
@@ -52,9 +53,9 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
 
 /** The next definition with the master's facts about the one before, as far as they still hold. */
 export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
-  const { imageBuild } = before;
+  const { imageBuild, formerSecrets } = before;
   const isSameVersion = imageBuild && specVersion(before) === specVersion(next);
-  return { ...next, ...(isSameVersion && { imageBuild }) };
+  return { ...next, ...(isSameVersion && { imageBuild }), ...(formerSecrets && { formerSecrets }) };
 }
 
 /**

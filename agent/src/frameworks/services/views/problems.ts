@@ -46,6 +46,7 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
     ...memoryProblems(service),
     ...scaleProblems(service),
     ...retiredProblems(service),
+    ...passwordProblems(service),
     ...(service.reports ?? []).map((one) => ({ ...one, cause: reportedCause(one.cause) })),
   );
   if (certificate) found.push(...certificateProblems(spec.name, certificate));
@@ -73,6 +74,12 @@ function retiredProblems({ retired, spec }: ServiceView): Problem[] {
   if (!retired?.isLasting) return [];
   const message = `a deploy has removed it, but it runs on for ${retired.users.join(", ")}: deploy them without it, declare it again, or remove it with DELETE /v1/services/${spec.name}`;
   return [{ cause: "retired", severity: "warning", message }];
+}
+
+function passwordProblems({ formerPasswords, spec }: ServiceView): Problem[] {
+  if (!formerPasswords?.isLasting) return [];
+  const message = `its former password still works, for ${formerPasswords.holders.join(", ")}: deploy them with the new one, or end it without them by 'covey restart ${spec.name}'`;
+  return [{ cause: "former-password", severity: "warning", message }];
 }
 
 function routeProblems({ routes }: ServiceView): Problem[] {

@@ -32,11 +32,11 @@ describe("addDatabase", () => {
     expect(blog?.secrets["password"]).toContain("postgres/db/database/My_Blog:");
   });
 
-  it("derives the password from the seed, which new secrets leave alone", () => {
+  it("derives the password from the seed that a rotation changes", () => {
     const find = synthesized((cluster) => cluster.addPostgres("db").addDatabase("shop"), {
       secretsVersion: 2,
     });
-    expect(find("service", "db-database-shop").secrets["password"]).toContain(".seed}");
+    expect(find("service", "db-database-shop").secrets["password"]).toContain(".password_seed}");
   });
 
   it.each<[string, (shop: Database) => Partial<WorkloadProps>]>([
@@ -56,7 +56,7 @@ describe("addDatabase", () => {
 
   it("encodes the password in the URL", () => {
     expect(urlWith(() => literal("a b@/+${c}"))).toMatch(
-      /^postgresql:\/\/my-shop:a%20b%40%2F%2B%24%7Bc%7D@.*db--primary\.service\.consul.*:5432\/my-shop$/,
+      /^postgresql:\/\/my-shop:a%20b%40%2F%2B%24%7Bc%7D@.*service-db_resource.*--primary\.service\.consul.*:5432\/my-shop$/,
     );
     expect(urlWith((stack) => new TerraformVariable(stack, "p", {}).stringValue)).toContain(
       ':${replace(urlencode(var.p), "+", "%20")}@',

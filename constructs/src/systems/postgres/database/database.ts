@@ -42,8 +42,6 @@ export interface DatabaseServer {
 export class Database implements Usable {
   /** The owner's password. */
   readonly password: string;
-  /** For `secretEnv` of a client: `{ DATABASE_URL: shop.url }`. It leads to the primary's name in DNS. */
-  readonly url: string;
   /** For `links` of a client: the primary. */
   readonly link: string;
   /** `uses` appends it to the URL: `?sslmode=disable`, unless `parameters` has `ssl`. */
@@ -51,7 +49,7 @@ export class Database implements Usable {
   /** It sets the database up at the deploy, and again after a restore. */
   readonly service: Service;
   readonly #login: string;
-  readonly #host: string;
+  readonly #members: MemberSet;
   readonly #port: number;
 
   constructor(
@@ -64,7 +62,7 @@ export class Database implements Usable {
     const keeper = keeperName(members.title, members.service.name, name);
     const title = `${members.title}, database '${name}'`;
     this.password = checked(
-      props.password ?? cluster.secretFor(`postgres/${members.service.name}/database/${name}`),
+      props.password ?? cluster.passwordFor(`postgres/${members.service.name}/database/${name}`),
       (known) => /^[^\r\n]+$/.test(known),
       () => new Error(`${title}: password must be one line that is not empty`),
     );
@@ -79,9 +77,13 @@ export class Database implements Usable {
     this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
     this.urlQuery = server.urlQuery;
-    this.#host = this.#whenReady(members.hostOf("primary"));
+    this.#members = members;
     this.link = this.#whenReady(`${members.service.name}--primary`);
-    this.url = this.#urlOf(this.#host);
+  }
+
+  /** For `secretEnv` of a client: `{ DATABASE_URL: shop.url }`. It leads to the primary's name in DNS. */
+  get url(): string {
+    return this.#urlOf(this.#host);
   }
 
   /** As `url`, for a client that has the database under this name in its `links`. */
@@ -100,6 +102,10 @@ export class Database implements Usable {
     return { "postgres-password": this.password };
   }
 
+  get #host(): string {
+    return this.#whenReady(this.#members.hostForClients("primary"));
+  }
+
   #urlOf(host: string): string {
     return `postgresql://${this.#login}@${host}:${this.#port}/${this.name}`;
   }
@@ -116,9 +122,10 @@ function addKeeper(
   { env, content }: Required<Pick<ServiceProps, "env" | "content">>,
   password: string,
 ): Service {
+  const primary = members.wayTo("primary");
   return cluster.addService(name, {
     content,
-    network: "bridge",
+    ...primary.props,
     image: members.service.runningImage,
     ...given(props, "registryAuth", "constraints"),
     // The members' nodes have the image already.
@@ -133,15 +140,19 @@ function addKeeper(
       workdir: "/",
       ...given(props, "readOnlyRoot"),
     },
-    files: { "/program": File.program(join(__dirname, "program")) },
+    files: {
+      "/program": File.program(join(__dirname, "program")),
+      "/program/passwords.py": File.program(join(__dirname, "../program/passwords.py")),
+    },
     env: {
       ...env,
       MEMBERS_SERVICE: members.service.name,
-      PGHOST: members.hostForClients("primary"),
+      PGHOST: primary.host,
       PGPORT: `${port}`,
       PGUSER: "postgres",
     },
     secrets: { password, "postgres-password": members.password() },
+    keepsFormer: ["password"],
     readiness: Health.command(["test", "-e", "/dev/shm/ready"], {
       intervalMs: 5000,
       timeoutMs: 5000,

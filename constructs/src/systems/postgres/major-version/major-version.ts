@@ -56,19 +56,20 @@ export function addUpgrade(
 ): void {
   if (upgradeTo === undefined) return;
   const entrypoint = ["sh", "/upgrade.sh", undoUpgrade ? "undo" : "upgrade", `${upgradeTo}`];
+  const primary = members.wayTo("primary");
   cluster.addJob(`${members.service.name}-upgrade`, {
     runOnDeploy: true,
     // No replay of the log crosses an upgrade.
     ...(hasBackup && { backsUp: [members.volume] }),
     timeout: Duration.hours(24),
-    network: "bridge",
+    ...primary.props,
     image: members.service.runningImage,
     ...given(props, "registryAuth", "constraints"),
     cpus: 0.01,
     memory: Size.mebibytes(32),
     container: { entrypoint, user: "postgres", workdir: "/" },
     files: { "/upgrade.sh": File.program(join(__dirname, "program/upgrade.sh")) },
-    env: { PGHOST: members.hostForClients("primary"), PGPORT: `${port}`, PGUSER: "postgres" },
+    env: { PGHOST: primary.host, PGPORT: `${port}`, PGUSER: "postgres" },
     secrets: { "postgres-password": members.password() },
   });
 }

@@ -42,7 +42,7 @@ def primary_of(settings):
         raise OSError("the database has no primary")
     server = urllib.parse.urlsplit(keys.leader_member["conn_url"])
     target = f"host={server.hostname} port={server.port} dbname=postgres"
-    return lambda statements: data.psql(target, statements, settings.passwords["postgres"])
+    return lambda statements: data.psql(target, statements, settings.passwords["postgres"][-1])
 
 
 def comes_true(is_true, deadline):

@@ -4,6 +4,7 @@ import hashlib
 import json
 import shutil
 
+import passwords
 import rules
 from data import DATA, VOLUME, programs_of, write_whole
 
@@ -50,10 +51,18 @@ class Settings:
         # `patronictl` sends it to other members as plain text, so it must not open the database.
         api_password = hashlib.sha256(f"api:{secret('members')}".encode()).hexdigest()
         self.api_login = {"username": "covey", "password": api_password}
-        self.passwords = {
-            "postgres": secret("password"),
-            "replicator": secret("members"),
-            "rewinder": secret("members"),
+        # Each list has the former passwords, and then the present one.
+        self.passwords = {"postgres": passwords.values_of("password"), "members": passwords.values_of("members")}
+        # The primary knows one of them. It changes to the present one when a member with that one leads.
+        self.member_password = self.passwords["members"][0]
+
+    def logins(self):
+        # Patroni never sees the user's password: it cannot quote letters outside ASCII, and
+        # members must reach each other while a new password rolls through them.
+        return {
+            "superuser": {"username": "postgres"},
+            "replication": {"username": "replicator", "password": self.member_password},
+            "rewind": {"username": "rewinder", "password": self.member_password},
         }
 
     def write_for_patroni(self, scope, version, founds):
@@ -91,13 +100,7 @@ class Settings:
             "pgpass": "/dev/shm/pgpass",
             "use_unix_socket": True,
             "basebackup": {"checkpoint": "fast"},
-            # Patroni never sees the user's password: it cannot quote letters outside ASCII, and
-            # members must reach each other while a new password rolls through them.
-            "authentication": {
-                "superuser": {"username": "postgres"},
-                "replication": {"username": "replicator", "password": self.passwords["replicator"]},
-                "rewind": {"username": "rewinder", "password": self.passwords["rewinder"]},
-            },
+            "authentication": self.logins(),
             "parameters": {
                 "unix_socket_directories": "/tmp",
                 # Patroni 4 keeps the log for an absent member for 30 minutes.
@@ -109,6 +112,7 @@ class Settings:
             },
             "pg_hba": [
                 "local all all trust",
+                *passwords.rules_for(programs_of(version)),
                 "host all all all scram-sha-256",
                 "host replication all all scram-sha-256",
             ],

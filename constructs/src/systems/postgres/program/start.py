@@ -78,12 +78,21 @@ class Member:
         save_for_patroni({**config, "tags": {"nosync": nosync}})
         return True
 
+    def set_logins(self):
+        # Returns whether Patroni has had another password.
+        config = patroni_config()
+        if config["postgresql"]["authentication"] == self.settings.logins():
+            return False
+        config["postgresql"]["authentication"] = self.settings.logins()
+        save_for_patroni(config)
+        return True
+
     def yield_roles(self, watch):
         successor = handover.take_request()
         if successor:
             self.move_primary(watch, successor)
         # The signal would end a Patroni that has only just started.
-        elif watch.avoids_sync is not None and self.set_nosync(watch.avoids_sync):
+        elif watch.avoids_sync is not None and any([self.set_nosync(watch.avoids_sync), self.set_logins()]):
             self.patroni.send_signal(signal.SIGHUP)
 
     def move_primary(self, watch, successor):

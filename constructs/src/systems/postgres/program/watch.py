@@ -9,6 +9,7 @@ import urllib.parse
 import collations
 import data
 import handover
+import passwords
 import rules
 import switch
 from archive import Archive
@@ -70,6 +71,10 @@ class Watch:
 
     def look_as_replica(self, now, primary, own):
         why = self.replication.why_not_current(now, primary, own)
+        if primary and len(self.settings.passwords["members"]) > 1:
+            # This finds the password that the primary takes.
+            with contextlib.suppress(OSError):
+                self.ask_primary("IDENTIFY_SYSTEM;")
         is_replica = why is None and not rules.is_primary(own)
         had_files, self.has_files = self.has_files, not data.is_empty()
         # A copy from a living primary has failed, perhaps for lack of room.
@@ -136,10 +141,13 @@ class Watch:
         # They may have changed since the first start, and an older member may have set its own.
         quiet = "set log_statement = none; set log_min_error_statement = panic;"
         statements = ["set synchronous_commit = local;", quiet]
-        for role, password in self.settings.passwords.items():
+        own, members = self.settings.passwords["postgres"], self.settings.passwords["members"]
+        statements.append(passwords.accepting("postgres", own))
+        for role, password in (("postgres", own[-1]), ("replicator", members[-1]), ("rewinder", members[-1])):
             quoted = password.replace("'", "''")
             statements.append(f"alter role {role} password '{quoted}';")
         data.psql("dbname=postgres", "\n".join(statements))
+        self.settings.member_password = members[-1]
 
     def restart_server(self):
         data.say("restarting PostgreSQL for its parameters")
@@ -180,4 +188,14 @@ class Watch:
         # Sends a command of the replication protocol. Raises OSError.
         source = urllib.parse.urlsplit(self.keys.leader_member["conn_url"])
         target = f"host={source.hostname} port={source.port} user=replicator replication=true"
-        return data.psql(target, command, self.settings.passwords["replicator"])
+        settings = self.settings
+        *first, last = sorted(settings.passwords["members"], key=lambda one: one != settings.member_password)
+        for password in first:
+            with contextlib.suppress(OSError):
+                return self.ask_with(target, command, password)
+        return self.ask_with(target, command, last)
+
+    def ask_with(self, target, command, password):
+        answer = data.psql(target, command, password)
+        self.settings.member_password = password
+        return answer

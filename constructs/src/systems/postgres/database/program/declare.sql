@@ -51,7 +51,7 @@ end $$;
 select format('grant connect, temporary on database %I to %I', datname, rolname)
 from pg_database, pg_roles
 where datname in ('postgres', 'template1') and has_database_privilege('public', datname, 'connect')
-  and not rolsuper and rolname !~ '^pg_' \gexec
+  and not rolsuper and rolname !~ '^(pg_|covey:)' \gexec
 
 select format('create role %I', :'name')
 where not exists (select from pg_roles where rolname = :'name') \gexec
@@ -104,6 +104,8 @@ from unnest(string_to_array(:'extensions', ',')) one \gexec
 
 \connect postgres
 :take_turn;
+\set accept_passwords `python3 -B /program/passwords.py accept "$DATABASE"`
+:accept_passwords
 \password :"name"
 alter role :"name" login;
 select pg_advisory_unlock_all();

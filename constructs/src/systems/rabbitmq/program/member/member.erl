@@ -112,20 +112,36 @@ ensure_joined(Me) ->
     true.
 
 set_users(Me) ->
-    set_user(Me, os:getenv("ADMIN_USER"), <<"administrator">>, "password"),
-    set_user(Me, os:getenv("METRICS_USER"), <<"monitoring">>, "metrics-password"),
+    Users = [set_user(Me, os:getenv("ADMIN_USER"), <<"administrator">>, "password"),
+             set_user(Me, os:getenv("METRICS_USER"), <<"monitoring">>, "metrics-password")],
+    case [User || {_, [_, _ | _]} = User <- Users] of
+        [] -> ok;
+        Changing -> accept_all(Me, maps:from_list(Changing))
+    end,
     true.
 
-%% Only the hash leaves this function, so no error can show the password.
+accept_all(Me, Hashes) ->
+    {ok, Module, Code} = compile:file("/program/covey_passwords.erl", [binary]),
+    {module, _} = call(Me, code, load_binary, [Module, "", Code]),
+    ok = call(Me, application, set_env, [rabbit, covey_passwords, Hashes]),
+    {ok, Backends} = call(Me, application, get_env, [rabbit, auth_backends]),
+    Ours = {Module, rabbit_auth_backend_internal},
+    ok = call(Me, application, set_env, [rabbit, auth_backends, [Ours | Backends -- [Ours]]]).
+
+%% All brokers share the store, so it keeps the oldest password for those that are not replaced yet.
+%% Only hashes leave this function, so no error can show a password.
 set_user(Me, Name, Tag, Secret) ->
-    {ok, Password} = file:read_file("/run/secrets/" ++ Secret),
+    Path = "/run/secrets/" ++ Secret,
+    [Password | _] = All = [element(2, {ok, _} = file:read_file(File))
+                            || File <- filelib:wildcard(Path ++ ".former-*") ++ [Path]],
     Salt = crypto:strong_rand_bytes(4),
     Hash = crypto:hash(sha256, [Salt, Password]),
     User = #{name => list_to_binary(Name),
              tags => Tag,
              password_hash => base64:encode(<<Salt/binary, Hash/binary>>),
              hashing_algorithm => <<"rabbit_password_hashing_sha256">>},
-    ok = call(Me, rabbit_auth_backend_internal, put_user, [User, <<"covey">>]).
+    ok = call(Me, rabbit_auth_backend_internal, put_user, [User, <<"covey">>]),
+    {list_to_binary(Name), [crypto:hash(sha256, One) || One <- All]}.
 
 repair(Me, Deadline) ->
     Failures = case attempt(fun() -> repair_all(Me) end) of

@@ -72,6 +72,17 @@ sub apply_role {
   return 1;
 }
 
+my $triesSince = 0;
+
+# Valkey tries to link once a second.
+sub find_password {
+  my ($valkey) = @_;
+  my $isRefused = !grep { $valkey->{$_} } qw(isPrimary isLinked isDetached isCopying);
+  return if $isRefused && now() - $triesSince < 3;
+  eval { try_next_password() } if $isRefused;
+  $triesSince = now();
+}
+
 sub run {
   my ($me, $group) = @_;
   my $said = "";
@@ -83,6 +94,7 @@ sub run {
       $me = decide(with_orders($me), $valkey, [peer_reports()], now());
       # The note comes first, so that a restart takes back no vote.
       save_note($me);
+      find_password($valkey);
       $hasChanged = eval { apply_role($me) };
     }
     my $news = defined $hasChanged ? $me->{why} : $@;
@@ -101,7 +113,7 @@ sub main {
   my $me = started($place, read_record($notePath) // first_note($place), now());
   save_note($me);
   write_config("/tmp/valkey.conf");
-  my $group = substr(sha256_of("/run/secrets/members"), 0, 16) . $place->{restore};
+  my $group = substr(sha256_of("/run/secrets/group"), 0, 16) . $place->{restore};
   # A port that is taken must show at the deploy, and not at the first failover.
   close listen_on($ENV{VALKEY_PORT});
   my @listeners = map { listen_on($_) } @ENV{qw(PEER_PORT PORT_STATUS)};

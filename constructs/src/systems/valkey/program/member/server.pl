@@ -13,6 +13,13 @@ sub sha256_of {
   return qx(sha256sum $path) =~ /^([0-9a-f]{64}) / ? $1 : die "cannot read $path\n";
 }
 
+# The files of a password: the former values, the oldest first, and then the present one.
+sub files_of { (glob("/run/secrets/$_[0].former-*"), "/run/secrets/$_[0]") }
+sub hashes_of { join " ", map { "#" . sha256_of($_) } files_of($_[0]) }
+
+# A primary that has not been replaced yet knows only a former one.
+my @memberPasswords = map { read_text($_) } files_of("members");
+
 # The server starts without a port. Only the primary opens it, so no client can stay with a replica.
 sub write_config {
   my ($path) = @_;
@@ -26,10 +33,10 @@ sub write_config {
     "replicaof @nowhere",
     "min-replicas-max-lag 5",
     "primaryuser covey",
-    "primaryauth " . read_text("/run/secrets/members"),
-    "user covey on #" . sha256_of("/run/secrets/members") . " ~* &* +\@all",
+    "primaryauth $memberPasswords[0]",
+    "user covey on " . hashes_of("members") . " ~* &* +\@all",
     # Queue libraries find their workers by CLIENT LIST.
-    "user default on #" . sha256_of("/run/secrets/password") . " ~* &* +\@all -\@admin +client|list",
+    "user default on " . hashes_of("password") . " ~* &* +\@all -\@admin +client|list",
   );
   write_text($path, join "", map { "$_\n" } @lines);
 }
@@ -69,6 +76,12 @@ sub valkey_facts {
     replid => $info->{master_replid},
     offset => $info->{master_repl_offset},
   };
+}
+
+sub try_next_password {
+  return if @memberPasswords < 2;
+  push @memberPasswords, shift @memberPasswords;
+  command(qw(config set primaryauth), $memberPasswords[0]);
 }
 
 sub become_primary {

@@ -1,0 +1,131 @@
+import { DeployBench } from "../../../test/benches/deploy-bench";
+import { serviceSpec } from "../../../test/samples/specs";
+import type { ServiceSpec } from "../../model/service";
+import { serviceProblems } from "./views/problems";
+
+let bench: DeployBench;
+const secrets = (values: Record<string, string>) => ({
+  provision: {
+    secrets: Object.entries(values).map(([name, value]) => ({ name, value, digest: value })),
+  },
+});
+const urlWith = (password: string) =>
+  `postgres://shop:${encodeURIComponent(password)}@database-url.uses.internal/shop`;
+const links = { "database-url.uses.internal": "db" };
+
+async function put(name: string, changes: Partial<ServiceSpec>, passMs = 30_000) {
+  await bench.cluster.settled(
+    bench.services.putService(serviceSpec(name, { instances: 1, ...changes })),
+  );
+  await bench.pass(passMs);
+}
+const db = (password: string) => put("db", { keepsFormer: ["password"], ...secrets({ password }) });
+const client = (password: string, more: Partial<ServiceSpec> = {}) => ({
+  links,
+  ...secrets({ DATABASE_URL: urlWith(password) }),
+  ...more,
+});
+
+/** The secrets that the service's tasks have. */
+function filesOf(name: string): string[] {
+  const tasks = [...bench.cluster.agents.values()].flatMap(({ tasks }) => [...tasks.values()]);
+  const files = tasks
+    .filter(({ spec }) => spec.catalogName === name)
+    .flatMap(({ spec }) => spec.provision?.secrets ?? []);
+  return [...new Set(files.map(({ name, value }) => `${name}=${value}`))];
+}
+
+beforeEach(async () => {
+  bench = await DeployBench.with("n1", "n2", "n3");
+  await db("old: ü");
+  await put("web", client("old: ü"));
+});
+
+it("keeps a former password until its client has the new one, also under another master", async () => {
+  await db("new");
+  await bench.cluster.changeMaster();
+  await bench.pass(60_000);
+  expect(filesOf("db")).toEqual(["password=new", "password.former-01=old: ü"]);
+  expect(JSON.stringify(bench.view("db"))).not.toContain("old: ü");
+  await put("web", client("new"), 60_000);
+  expect(filesOf("db")).toEqual(["password=new"]);
+  expect(bench.view("db").formerPasswords).toBeUndefined();
+});
+
+it("changes nothing when the same definition is deployed meanwhile, or afterwards", async () => {
+  await db("new");
+  const tasks = bench.cluster.tasks();
+  await db("new");
+  expect(bench.cluster.tasks()).toEqual(tasks);
+  await put("web", client("new"), 60_000);
+  const later = bench.cluster.tasks();
+  await db("new");
+  expect(bench.cluster.tasks()).toEqual(later);
+});
+
+it("keeps each password of several changes, but not one that is declared again", async () => {
+  await db("new");
+  await db("newer");
+  await db("new");
+  expect(filesOf("db")).toEqual([
+    "password=new",
+    "password.former-01=old: ü",
+    "password.former-02=newer",
+  ]);
+});
+
+it("keeps it for a client that is rolled back", async () => {
+  await db("new");
+  await put("web", client("new", { image: "web:2" }), 100);
+  await bench.crash(bench.view().version);
+  await bench.pass(60_000);
+  expect(filesOf("web")).toEqual([`DATABASE_URL=${urlWith("old: ü")}`]);
+  expect(filesOf("db")).toContain("password.former-01=old: ü");
+});
+
+it("names a holder after ten minutes, and a restart ends the password without it", async () => {
+  await db("new");
+  expect(serviceProblems(bench.view("db"))).toEqual([]);
+  await bench.pass(600_000);
+  expect(serviceProblems(bench.view("db"))[0]?.message).toMatch(
+    /for service 'web'.*'covey restart db'/,
+  );
+  await bench.cluster.settled(bench.services.restartService("db"));
+  await bench.pass(30_000);
+  expect(filesOf("db")).toEqual(["password=new"]);
+  expect(serviceProblems(bench.view("db"))).toEqual([]);
+});
+
+it("brings no ended password back by an automatic rollback", async () => {
+  await put("db", secrets({ password: "new" }));
+  await put("web", client("new", { image: "web:2" }), 100);
+  await bench.crash(bench.view().version);
+  await bench.pass(60_000);
+  expect(bench.view()).toMatchObject({ phase: "running", spec: { image: "web:1" } });
+  expect(bench.view().rolledBack).toBeDefined();
+  expect(filesOf("web")).toEqual([`DATABASE_URL=${urlWith("new")}`]);
+});
+
+it.each([
+  ["a link", links, ["service 'other'"]],
+  ["no link", {}, undefined],
+])("counts a holder of another scope with %s only if it can log in", async (_, links, holders) => {
+  await put("other", client("old: ü", { scope: "pr-1", links }));
+  await db("new");
+  await put("web", client("new"), 60_000);
+  expect(bench.view("db").formerPasswords?.holders).toEqual(holders);
+});
+
+it("ends a server's password after those of its clients, and those of equals at all", async () => {
+  const keeper = (password: string, admin: string) => ({
+    keepsFormer: ["password"],
+    ...secrets({ password, admin }),
+  });
+  for (const name of ["one", "two"]) await put(name, keeper("shared", "old: ü"));
+  await put("web", client("shared"));
+  await db("new");
+  for (const name of ["one", "two"]) await put(name, keeper("common", "new"));
+  expect(bench.view("db").formerPasswords?.holders).toEqual(["service 'one'", "service 'two'"]);
+  await put("web", client("common"), 120_000);
+  for (const name of ["db", "one", "two"]) expect(bench.view(name).formerPasswords).toBeUndefined();
+});
