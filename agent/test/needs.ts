@@ -32,34 +32,34 @@ export function describeWith(
 }
 
 /** Whether a Docker engine answers on its default socket. */
-export const dockerProbe: ToolProbe = programProbe(
+export const dockerProbe = programProbe(
   "docker",
   ["version", "--format", "{{.Server.Version}}"],
   "no Docker engine answers on /var/run/docker.sock; install docker.io and start dockerd",
 );
 
 /** Whether Google's compiler for Protocol Buffers is installed. */
-export const protocProbe: ToolProbe = programProbe(
+export const protocProbe = programProbe(
   "protoc",
   ["--version"],
   "protoc is not on PATH; install protobuf-compiler",
 );
 
 /** Whether rsync is installed, and apt can fetch an old one. */
-export const rsyncProbe: ToolProbe = programProbe(
+export const rsyncProbe = programProbe(
   "sh",
   ["-c", "rsync --version && grep -q bookworm /etc/os-release"],
   "it needs Debian 12, whose archive has rsync 3.2.7, with the package rsync",
 );
 
 /** Whether volumes of the form `image` can be made. */
-export const imageProbe: ToolProbe = programProbe(
+export const imageProbe = programProbe(
   "sh",
   ["-c", 'test -w "$(losetup --find)" && mkfs.ext4 -V && rsync --version'],
   "it needs root, loop devices and the packages e2fsprogs and rsync",
 );
 
-export const pythonProbe: ToolProbe = programProbe(
+export const pythonProbe = programProbe(
   "python3",
   ["--version"],
   "python3 is not on PATH; install python3",
@@ -72,7 +72,7 @@ function programProbe(program: string, args: readonly string[], hint: string): T
 }
 
 /** Whether packet rules can be tried in network namespaces of the test's own. */
-export const namespacesProbe: ToolProbe = programProbe(
+export const namespacesProbe = programProbe(
   "sh",
   ["-c", "unshare --net nft list ruleset && ip -V && curl -V && busybox true"],
   "it needs root and the packages nftables, iproute2, curl and busybox-static",

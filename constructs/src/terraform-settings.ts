@@ -15,9 +15,7 @@ export interface InstallationBlock {
  * The `provider_installation` block in the user's settings. If there is one, Terraform and OpenTofu
  * install providers only as it says.
  */
-export function installationBlock(
-  environment: NodeJS.ProcessEnv = process.env,
-): InstallationBlock | undefined {
+export function installationBlock(environment = process.env): InstallationBlock | undefined {
   for (const file of settingsFiles(environment)) {
     const text = readText(file).replaceAll(/^\s*(#|\/\/).*$/gm, "");
     const [, block] = /^\s*provider_installation\s*\{([^]*)/m.exec(text) ?? [];

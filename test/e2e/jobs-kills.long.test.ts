@@ -3,7 +3,7 @@
  * tell which containers ran: no run is lost, none runs twice, and none overlaps another against its
  * job's will.
  */
-import type { JobInput, StatusView } from "../../agent/src/contract/index";
+import type { JobInput } from "../../agent/src/contract/index";
 import { consulProbe } from "../../agent/test/consul/consul-binary";
 import { buildTestImage, engineProbe, testImage } from "../../agent/test/docker/engine";
 import { describeWith } from "../../agent/test/needs";
@@ -104,7 +104,7 @@ describeWith("Docker", engineProbe, "jobs", () => {
       cluster.withClient(
         (client) =>
           waitFor({ what: `a master after term ${afterTerm}`, deadlineMs }, async () => {
-            const { master, term }: StatusView = await client.status();
+            const { master, term } = await client.status();
             return master && term > afterTerm ? { name: master.name, term } : undefined;
           }),
         ...names,

@@ -23,7 +23,7 @@ export class SeededRun {
   /** @throws Error for an unknown kind */
   constructor(
     private readonly repertoire: Repertoire,
-    private readonly env: NodeJS.ProcessEnv = process.env,
+    private readonly env = process.env,
   ) {
     const { test, countVariable, kinds } = repertoire;
     this.seed = env["COVEY_SEED"] ?? "1";

@@ -2,7 +2,7 @@
  * The commands with which people ask a cluster. They talk to an agent through the contract only,
  * like any other client.
  */
-import type { Command, CommanderError } from "commander";
+import type { Command } from "commander";
 import { CommandLost } from "../client/exec-connection";
 import { ApiError, UnreachableError } from "../contract/index";
 import { registerBackups } from "./backup/commands";
@@ -335,9 +335,7 @@ function withSubcommands(command: Command): Command[] {
 function endWithCodes(program: Command, terminal: Terminal): void {
   for (const command of withSubcommands(program))
     command
-      .exitOverride((error: CommanderError) =>
-        terminal.exit(error.exitCode === 0 ? 0 : exitCodes.usage),
-      )
+      .exitOverride((error) => terminal.exit(error.exitCode === 0 ? 0 : exitCodes.usage))
       .configureOutput({
         writeOut: (text) => terminal.out(text),
         writeErr: (text) => terminal.error(text),

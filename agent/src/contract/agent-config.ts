@@ -75,7 +75,7 @@ const garbageSchema = z
   })
   .refine((terms) => terms.diskLowPercent <= terms.diskHighPercent, {
     path: ["diskLowPercent"],
-    message: "must not be above diskHighPercent",
+    error: "must not be above diskHighPercent",
   });
 
 const logsSchema = z.strictObject({

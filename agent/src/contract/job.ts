@@ -126,9 +126,9 @@ export interface OneOffView {
 /** `POST /v1/jobs/NAME/backfill`: runs the job for each time of its schedule in this range. */
 export const backfillSchema = z
   .strictObject({
-    from: z.iso.datetime({ offset: true, message: "must be a time such as 2026-03-01T12:00:00Z" }),
+    from: z.iso.datetime({ offset: true, error: "must be a time such as 2026-03-01T12:00:00Z" }),
     /** Exclusive. */
-    to: z.iso.datetime({ offset: true, message: "must be a time such as 2026-03-01T12:00:00Z" }),
+    to: z.iso.datetime({ offset: true, error: "must be a time such as 2026-03-01T12:00:00Z" }),
   })
   .refine(({ from, to }) => parseTime(from) < parseTime(to), "from must be before to");
 export type BackfillRange = z.output<typeof backfillSchema>;

@@ -5,7 +5,7 @@ export const logsSchema = z.strictObject({
   follow: z.enum(["true", "false"]).default("false"),
   tail: z.coerce.number().int().min(0).max(1_000_000).optional(),
   since: z.iso
-    .datetime({ offset: true, message: "must be a time such as 2026-03-01T12:00:00Z" })
+    .datetime({ offset: true, error: "must be a time such as 2026-03-01T12:00:00Z" })
     .optional(),
   stream: z.enum(["stdout", "stderr", "both"]).default("both"),
   /** Each line from a container begins with its time. */

@@ -43,7 +43,7 @@ export class MesosClient {
 
   /** Resolves with the answer. Its body has been read unless it is a stream of events. */
   async subscribe(
-    info: MesosFrameworkInfo = sparkInfo,
+    info = sparkInfo,
     more: Partial<NonNullable<MesosCall["subscribe"]>> = {},
   ): Promise<{ readonly status: number; readonly text: string }> {
     const call: MesosCall = {

@@ -5,7 +5,6 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { failFast, waitFor } from "../../../scripts/wait";
 import type { TaskSpec } from "../../src/model/task/task";
-import type { Containers } from "../../src/ports/containers";
 import { describeWith } from "../needs";
 import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
@@ -44,7 +43,7 @@ describeWith("docker", rootProbe, "secrets of a task", () => {
     });
   }
 
-  async function run(spec: TaskSpec, by: Containers = containers): Promise<string> {
+  async function run(spec: TaskSpec, by = containers): Promise<string> {
     const id = await by.create(spec);
     await by.look(spec.id);
     await by.start(id);

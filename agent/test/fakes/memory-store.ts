@@ -38,7 +38,7 @@ export class MemoryStore {
   constructor(
     private readonly clock: Clock,
     private readonly latencyMs = 1,
-    initial: DesiredState = emptyDesiredState,
+    initial = emptyDesiredState,
   ) {
     this.state = initial;
   }

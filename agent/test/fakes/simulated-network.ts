@@ -61,7 +61,7 @@ export class SimulatedNetwork {
   constructor(
     private readonly clock: VirtualClock,
     private readonly random: SeededRandom,
-    public faults: NetworkFaults = quietNetwork,
+    public faults = quietNetwork,
     private readonly codec?: PacketCodec,
   ) {}
 

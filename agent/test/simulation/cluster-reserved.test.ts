@@ -1,7 +1,6 @@
 import type { NodeReserved } from "../../src/model/sharing/reservations";
 import { portion } from "../../src/model/sharing/portion";
 import type { Offer } from "../../src/model/sharing/offer";
-import type { Subscription } from "../../src/ports/control/frameworks";
 import { frameworkInfo } from "../benches/kernel-bench";
 import { eachCluster } from "./cluster-seeds";
 import { masterOf, served, within } from "./cluster-stories";
@@ -17,7 +16,7 @@ async function subscribed(
 ): Promise<{ readonly id: string; readonly offers: Offer[] }> {
   const offers: Offer[] = [];
   const request = { frameworkId, info: frameworkInfo({ roles: ["ads"] }), suppressedRoles: [] };
-  const subscription: Promise<Subscription> = world.masterControl().subscribe(request, {
+  const subscription = world.masterControl().subscribe(request, {
     event: (event) => {
       if (event.kind === "offers") offers.push(...event.offers);
     },

@@ -68,7 +68,7 @@ export class SubnetCluster extends EncryptedCluster {
     const machine = this.of(host);
     // A task without a container ends with its agent.
     machine.tasks = machine.tasks.filter(({ spec }) => spec.address !== undefined);
-    const core: ClusterNetwork = new ClusterNetwork(
+    const core = new ClusterNetwork(
       {
         clock,
         log: silentLog,

@@ -112,7 +112,7 @@ export class MemberSet {
     this.title = `${written.title ?? written.kind} '${name}'`;
     const props = inFull<MemberProps & FirstNameProps>(this.title, writtenProps, memberUnits);
     const definition = inFull(this.title, written, definitionUnits);
-    const { kind, title = kind, members, volume, after = [], partOf = name } = definition;
+    const { kind, title = kind, volume, after = [], partOf = name } = definition;
     // A system uses its name in many places, so a prefix on only some of them would mix two stages.
     if ("nameOf" in cluster)
       throw new Error(
@@ -121,9 +121,7 @@ export class MemberSet {
     const part = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
     const { system, formerVolume } = takeOverOf(name, part, definition);
     this.#isIsolated = definition.isolated === true;
-    this.members = this.#isIsolated
-      ? checkedMembers(`${this.title} with isolated`, props.members ?? 1, { default: 1, most: 1 })
-      : checkedMembers(this.title, props.members ?? members.default, members);
+    this.members = membersOf(this.title, props, definition);
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition);
     this.#hasNames = volume.names === true;
     this.volume = cluster.addVolume(name, {
@@ -296,6 +294,12 @@ function passwordsOf(
   return Object.fromEntries(
     Object.entries(passwords).map(([name, value]) => [name, value ?? generated(name)]),
   );
+}
+
+function membersOf(title: string, { members }: MemberProps, definition: MemberDefinition): number {
+  const count = definition.isolated ? { default: 1, most: 1 } : definition.members;
+  const whose = definition.isolated ? `${title} with isolated` : title;
+  return checkedMembers(whose, members ?? count.default, count);
 }
 
 function checkedMembers(title: string, members: number, count: MemberCount): number {

@@ -247,7 +247,7 @@ interface FakeAgent {
 
 async function startAgent(
   reply: (request: { url: string }) => Reply,
-  issuer: KeyPair = authority,
+  issuer = authority,
 ): Promise<FakeAgent> {
   const names = { commonName: "n1", dnsNames: [], ipAddresses: [host] };
   const { certificate, privateKey } = await issueNodeCertificate(issuer, names, now);

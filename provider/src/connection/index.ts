@@ -1,6 +1,7 @@
 /** Reaching machines, and installing and removing nodes on them. Knows nothing of Terraform. */
 export {
   assertKeyPair,
+  beginningMs,
   fingerprint,
   isCurrent,
   issueNodeCertificate,

@@ -41,7 +41,7 @@ export class Machines {
   readonly #containers: Semaphore;
   readonly #open = new Map<string, Open>();
 
-  constructor(private readonly limits: MachineLimits = defaultMachineLimits) {
+  constructor(private readonly limits = defaultMachineLimits) {
     this.#slots = new Semaphore(limits.machinesMax);
     this.#containers = new Semaphore(limits.machinesMax);
   }

@@ -6,5 +6,5 @@ import { generateKeyPairSync } from "node:crypto";
  */
 export function hostKey(): string {
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" });
-  return privateKey.export({ type: "sec1", format: "pem" }).toString();
+  return privateKey.export({ type: "sec1", format: "pem" });
 }

@@ -57,9 +57,12 @@ test("a listener on loopback keeps both of its ports there, and tells the firewa
   expect(await terraform.isSettled(wanted, await terraform.read(made))).toBe(true);
 });
 
-const locked = createPrivateKey(own.key)
-  .export({ type: "pkcs8", format: "pem", cipher: "aes-128-cbc", passphrase: "secret" })
-  .toString();
+const locked = createPrivateKey(own.key).export({
+  type: "pkcs8",
+  format: "pem",
+  cipher: "aes-128-cbc",
+  passphrase: "secret",
+});
 const withOwn = (change: object): Model => ({ https: { certificates: [{ ...own, ...change }] } });
 
 test.each<[string, Model]>([

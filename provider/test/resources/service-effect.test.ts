@@ -114,8 +114,8 @@ test("a state without the attribute needs no change", async () => {
     ...web,
     prior: { ...web.prior, state: { ...(web.prior.state as Model), effect: null } },
   };
-  expect(await terraform.isSettled(config, older as Outcome)).toBe(true);
-  expect(await terraform.isSettled(config, await terraform.read(older as Outcome))).toBe(true);
+  expect(await terraform.isSettled(config, older)).toBe(true);
+  expect(await terraform.isSettled(config, await terraform.read(older))).toBe(true);
 });
 
 test("another way to the same cluster restarts nothing", async () => {

@@ -77,6 +77,7 @@ async function membersUrls(): Promise<string[]> {
 
 beforeAll(async () => {
   place.project.environment["XDG_STATE_HOME"] = place.project.dir;
+  place.project.deadlineMs = 900_000;
   images = [];
   for (const ensure of [
     ensureExampleShopImage,

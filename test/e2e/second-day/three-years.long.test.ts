@@ -177,9 +177,10 @@ it("keeps Consul together when the certificates that it started with end in real
   for (const node of nodes) {
     const config = await configOf(node);
     const certificate = config.tls.cert;
-    const publicKey = new X509Certificate(certificate).publicKey
-      .export({ type: "spki", format: "pem" })
-      .toString();
+    const publicKey = new X509Certificate(certificate).publicKey.export({
+      type: "spki",
+      format: "pem",
+    });
     const nowMs = endMs - nodeCertificateDays * dayMs;
     const cert = await renewNodeCertificate({ authority, certificate, publicKey, nowMs });
     const text = JSON.stringify({ ...config, tls: { ...config.tls, cert } });

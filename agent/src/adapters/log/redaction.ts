@@ -1,5 +1,3 @@
-import { isNativeError } from "node:util/types";
-
 /**
  * Names of fields that hold secrets, at any depth: exactly `key` and `authorization`, or ending in
  * token, secret, password, passphrase, gossipKey, privateKey.
@@ -38,7 +36,7 @@ function copy(value: unknown, depth: number): unknown {
 }
 
 function copyObject(value: object, depth: number): unknown {
-  if (isNativeError(value) || value instanceof Error) return copyError(value, depth);
+  if (Error.isError(value) || value instanceof Error) return copyError(value, depth);
   if (value instanceof Date) return value;
   if (Array.isArray(value)) return value.slice(0, maxEntries).map((item) => copy(item, depth + 1));
   if (ArrayBuffer.isView(value)) return `[${value.byteLength} bytes]`;

@@ -34,9 +34,7 @@ async function issued(name: string, daysAgo: number): Promise<TlsTexts> {
 }
 
 const keyOn = (namedCurve: string) =>
-  generateKeyPairSync("ec", { namedCurve })
-    .publicKey.export({ type: "spki", format: "pem" })
-    .toString();
+  generateKeyPairSync("ec", { namedCurve }).publicKey.export({ type: "spki", format: "pem" });
 const ask = (tls: TlsTexts, publicKey = keyOn("P-256"), shown = token) =>
   askForRenewal(`https://${address}:${api.port()}`, { tls, token: shown }, publicKey);
 

@@ -14,10 +14,7 @@ describe("a private key as people give it", () => {
     ["without its last end of line", privateKey.trimEnd()],
     ["with empty lines around it", `\n\n${privateKey}\n\n`],
     ["indented, as within a program", privateKey.replaceAll(/^/gm, "    ")],
-    [
-      "in PKCS #8",
-      createPrivateKey(privateKey).export({ type: "pkcs8", format: "pem" }).toString(),
-    ],
+    ["in PKCS #8", createPrivateKey(privateKey).export({ type: "pkcs8", format: "pem" })],
     ["as Windows saves it", privateKey.replaceAll("\n", "\r\n")],
     ["in one line, as in a variable of a pipeline", privateKey.replaceAll("\n", "\\n")],
   ])("%s", async (_, text) => {

@@ -140,7 +140,7 @@ function fromPkcs8(text: string): string {
   try {
     const key = createPrivateKey(text);
     const type = key.asymmetricKeyType === "rsa" ? "pkcs1" : "sec1";
-    return key.export({ type, format: "pem" }).toString();
+    return key.export({ type, format: "pem" });
   } catch {
     return text;
   }

@@ -60,7 +60,7 @@ import { ElectionState } from "./state";
 import { answerPreVote, answerStandNow, answerVote, countPreVote, countVote } from "./voting";
 import { startPreVote } from "./voting";
 
-export type { ElectionEffect, Role } from "./effects";
+export type { ElectionEffect } from "./effects";
 export { type PersistedVote, parsePersistedVote } from "./persistent-state";
 export { defaultElection, type ElectionOptions };
 

@@ -42,7 +42,7 @@ function readConfig(text: string, index: number): Config {
   const parts = [os, architecture, variant].filter(Boolean);
   const platform = parts.every((part) => typeof part === "string") ? parts.join("/") : "";
   if (!platformPattern.regex.test(platform)) throw wrong(`for ${platformPattern.rule}`);
-  const layers: unknown = rootfs?.diff_ids;
+  const layers = rootfs?.diff_ids;
   if (!isDigests(layers) || layers.length > imageLimits.layers)
     throw wrong(`with 1 to ${imageLimits.layers} layers in rootfs.diff_ids`);
   return { text, platform, layers };

@@ -23,7 +23,7 @@ import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../
 import type { ImageUse, ImageUsers } from "../../ports/images";
 import { parseTime } from "../../lib/calendar/time";
 import { loadZone } from "../../lib/calendar/zone";
-import { noFacts, type NodeFacts } from "../kit/node-facts";
+import { noFacts } from "../kit/node-facts";
 import { inSlices, isSliceOver, mapInSlices, type Steps } from "../../ports/slices";
 import { RetryLoop } from "../kit/retry-loop";
 import type { JobsWorld } from "./state";
@@ -97,7 +97,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   constructor(
     private readonly host: FrameworkHost,
     owner: JobsWorld["owner"],
-    facts: NodeFacts = noFacts,
+    facts = noFacts,
   ) {
     this.scheduler = new JobsScheduler(
       host.random,

@@ -1,7 +1,7 @@
 import type { Unavailability } from "../../model/node/maintenance";
 import type { InverseOffer, Refusal } from "../../model/sharing/scheduler";
 import type { Instant } from "../../ports/framework";
-import { noFacts, type NodeFacts } from "./node-facts";
+import { noFacts } from "./node-facts";
 import type { Candidate } from "./placement";
 
 /**
@@ -49,7 +49,7 @@ export class KnownNodes {
    * them.
    */
   constructor(
-    readonly facts: NodeFacts = noFacts,
+    readonly facts = noFacts,
     private readonly recount: (node: string, change: () => void) => void = (_, change) => change(),
   ) {}
 

@@ -22,7 +22,7 @@ import { SchedulerState } from "./state/scheduler-state";
 import { type Answers, Service } from "./state/service-state";
 import { type MasterKnown, noVersions, sightOf, type VersionsKnown } from "./state/sight";
 import { keepRunning, takeStatus } from "./state/statuses";
-import { noneUnread, type UnreadService, type UnreadServices } from "./state/unread";
+import { noneUnread, type UnreadService } from "./state/unread";
 import type { CrashLoop } from "./versions/crash-records";
 import { forgivenAtMs, Judging } from "./versions/judging";
 import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./versions/version";
@@ -74,7 +74,7 @@ export class ServicesScheduler {
     specs: Readonly<Record<string, ServiceSpec>>,
     authoritative: boolean,
     at: Instant,
-    unread: UnreadServices = noneUnread,
+    unread = noneUnread,
   ): SchedulerCall[] {
     const { state } = this;
     if (!this.hasDefinitions || authoritative !== state.isCertain) state.touchAll();

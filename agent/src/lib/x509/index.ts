@@ -163,6 +163,6 @@ function validity(now: Date, days: number): { notBefore: Date; notAfter: Date } 
 function pairOf(certificate: X509.X509Certificate, privateKey: webcrypto.CryptoKey): KeyPair {
   return {
     certificate: `${certificate.toString("pem")}\n`,
-    privateKey: KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" }).toString(),
+    privateKey: KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" }),
   };
 }

@@ -1,6 +1,5 @@
 import type { Claimant } from "./claimant";
 import type { Portion } from "../../model/sharing/portion";
-import type { Scalars } from "./quantity/scalars";
 import { addScaled, zeroScalars } from "./quantity/scalars";
 import type { Stock } from "./quantity/stock";
 import { addToStocks, coversStock, findStock, isEmpty, subtractStock } from "./quantity/stock";
@@ -88,7 +87,7 @@ function account(
   stocks: readonly Stock[],
   times: 1 | -1,
 ): void {
-  const sum: Scalars = zeroScalars();
+  const sum = zeroScalars();
   for (const stock of stocks) {
     addScaled(sum, stock.scalars, 1);
     if (stock.role === undefined) state.roles.consume(claimant.role, stock.scalars, times);

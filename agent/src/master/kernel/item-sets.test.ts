@@ -1,7 +1,6 @@
 import { frameworkInfo, KernelBench } from "../../../test/benches/kernel-bench";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { setsByName } from "../../model/sharing/item-set";
-import type { Portion } from "../../model/sharing/portion";
 import { portion } from "../../model/sharing/portion";
 import type { TaskSpec } from "../../model/task/task";
 
@@ -60,7 +59,7 @@ describe("items of a node", () => {
 
   it("can be reserved and unreserved like amounts", () => {
     const kernel = bench();
-    const reserved: Portion = portion({
+    const reserved = portion({
       sets: setsByName({ licences: ["a"] }),
       reservations: [{ kind: "dynamic", role: "eng", principal: "ann" }],
     });

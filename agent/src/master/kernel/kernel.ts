@@ -64,7 +64,7 @@ export class Kernel {
   }
 
   /** Offers everything that has become free since the last call. */
-  offer(at: Instant, members: PoolMembers = noMembers): KernelEffect[] {
+  offer(at: Instant, members = noMembers): KernelEffect[] {
     const { state } = this;
     state.at = at;
     this.survey = undefined;

@@ -170,7 +170,7 @@ export function convertReserved(
   { node, version, portions, discarded, done }: NodeReserved,
   step: ReservedStep,
 ): NodeReserved | string {
-  let now: readonly Portion[] = portions;
+  let now = portions;
   for (const { from, to } of step.conversions) {
     const lack = explainLack(now, from.filter(isRecorded));
     if (lack !== undefined) return `what is reserved has changed meanwhile: ${lack}`;

@@ -80,7 +80,7 @@ export class StoredState {
   private readonly found: Draft = {};
   private readonly unread: Record<string, UnreadValue> = {};
 
-  constructor(private readonly known: DesiredState = emptyDesiredState) {}
+  constructor(private readonly known = emptyDesiredState) {}
 
   /** Returns why the value cannot be read. Ignores keys that only newer versions know. */
   take(place: string, text: string): string | undefined {

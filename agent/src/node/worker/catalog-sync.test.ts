@@ -1,10 +1,9 @@
 import { silentLog } from "../../../test/fakes/silent-log";
 import { WorkerBench, benchTask } from "../../../test/benches/worker-bench";
-import type { Log } from "../../ports/log";
 
 const id = "covey-task-t1";
 
-async function running(log: Log = silentLog): Promise<WorkerBench> {
+async function running(log = silentLog): Promise<WorkerBench> {
   const bench = new WorkerBench({}, 0, 0, log);
   await bench.start();
   bench.launch(benchTask("t1"));

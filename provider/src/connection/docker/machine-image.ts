@@ -109,7 +109,7 @@ async function build(recipe: Recipe, docker: Docker, abandoned: AbortSignal): Pr
 
 function finished(docker: Docker, stream: NodeJS.ReadableStream): Promise<void> {
   return new Promise<void>((resolve, reject) => {
-    docker.modem.followProgress(stream, (error: Error | null, told: readonly ProgressLine[]) => {
+    docker.modem.followProgress(stream, (error, told: readonly ProgressLine[]) => {
       const failure = told.map(progressFault).find((fault) => fault !== undefined);
       if (error) reject(error);
       else if (failure !== undefined) reject(new Error(failure));

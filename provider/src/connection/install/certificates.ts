@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { KeyPair, NodeCertificateRequest } from "@covey/agent/x509";
 
-export { issueNodeCertificate, makeAuthority } from "@covey/agent/x509";
+export { beginningMs, issueNodeCertificate, makeAuthority } from "@covey/agent/x509";
 export type { KeyPair, NodeCertificateRequest };
 
 const dayMs = 86_400_000;

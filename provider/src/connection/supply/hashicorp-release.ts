@@ -43,7 +43,7 @@ export const hashicorpReleases = "https://releases.hashicorp.com/consul";
  */
 export function hashicorpRelease(
   mirror: string | undefined,
-  { version, sums }: Release = consulRelease,
+  { version, sums } = consulRelease,
 ): Source {
   return {
     name: `HashiCorp's Consul ${version}`,

@@ -15,7 +15,7 @@ export class ProcessShell implements Shell {
   /** @param command such as `["busybox", "sh"]` */
   constructor(
     private readonly command: readonly string[] = ["sh"],
-    private readonly env: NodeJS.ProcessEnv = process.env,
+    private readonly env = process.env,
   ) {}
 
   async run(script: string, args: readonly string[], options: ShellRun): Promise<ShellResult> {

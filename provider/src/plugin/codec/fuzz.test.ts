@@ -266,7 +266,7 @@ describe("nesting", () => {
 });
 
 function deepList(depth: number): Type {
-  let type: Type = STRING;
+  let type = STRING;
   for (let layer = 0; layer < depth; layer += 1) type = { kind: "list", element: type };
   return type;
 }

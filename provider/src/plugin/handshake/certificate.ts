@@ -50,7 +50,7 @@ export function createCertificate(now: Date, validDays = 30): Certificate {
   return {
     der: certificate,
     pem: `-----BEGIN CERTIFICATE-----\n${base64}\n-----END CERTIFICATE-----\n`,
-    key: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: privateKey.export({ type: "pkcs8", format: "pem" }),
   };
 }
 

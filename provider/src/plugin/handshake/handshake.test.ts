@@ -106,7 +106,7 @@ async function issuedBy(issuer: Certificate): Promise<ClientIdentity> {
     webcrypto,
   );
   const key = KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" });
-  return { pem: certificate.toString("pem"), key: key.toString() };
+  return { pem: certificate.toString("pem"), key: key };
 }
 
 describe("the environment", () => {

@@ -3,7 +3,7 @@ import { joinKeyIn } from "@covey/agent/contract";
 import { assertKeyPair, reasonOf } from "../../connection";
 import { isUnknown, PluginError, present, UNKNOWN, withProviderData } from "../../plugin";
 import type { Unknown } from "../../plugin";
-import { encodeAccessKey, seedOf } from "../keys/access-key";
+import { encodeAccessKey } from "../keys/access-key";
 import type { AccessKey } from "../keys/access-key";
 import {
   accessKeyOf,

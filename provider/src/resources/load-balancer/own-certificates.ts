@@ -26,7 +26,7 @@ export function readOwnCertificate(own: OwnCertificate): Reading {
     };
   const parts = [leaf, ...chain.filter((one) => one !== leaf)].map(String);
   return {
-    pem: [...parts, key.export({ type: "pkcs8", format: "pem" }).toString()].join(""),
+    pem: [...parts, key.export({ type: "pkcs8", format: "pem" })].join(""),
     notAfterMs: Date.parse(leaf.validTo),
   };
 }

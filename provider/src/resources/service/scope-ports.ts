@@ -2,7 +2,6 @@
  * Systems in scopes get ports that follow from their names. So two of them may get the same one, and a
  * move or a rename changes them although the user has touched no port.
  */
-import type { ServiceView } from "@covey/agent/contract";
 import { type DeferrableContext, PluginError } from "../../plugin";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
@@ -82,7 +81,7 @@ function holderOf({ name, scope, shared_ports, constraints }: ServicePlan): Hold
 
 async function runningHolders(context: Context, { cluster }: ServicePlan): Promise<Holder[]> {
   const views = await askBriefly(context, cluster, (client, call) => client.services(call));
-  return (views ?? []).map(({ spec }: ServiceView) => ({
+  return (views ?? []).map(({ spec }) => ({
     name: spec.name,
     scope: spec.scope,
     ports: spec.sharedPorts ?? [],

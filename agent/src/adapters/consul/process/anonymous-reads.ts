@@ -41,7 +41,7 @@ export async function ensureAnonymousReads(call: ConsulCall, address: string): P
 /** Policies that an operator gave to the token are kept. */
 function policiesOf(token: unknown): { readonly Name: string }[] {
   if (typeof token !== "object" || token === null || !("Policies" in token)) return [];
-  const policies: unknown = token.Policies;
+  const policies = token.Policies;
   if (!Array.isArray(policies)) return [];
   return policies.flatMap((policy: unknown) =>
     typeof policy === "object" &&

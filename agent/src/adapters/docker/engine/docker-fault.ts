@@ -117,7 +117,7 @@ export function deadlineError(operation: Operation, cause: Error): ContainerErro
 /** The engine's own message, without what the client adds to it. */
 function wordsOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const json: unknown = "json" in error ? error.json : undefined;
+  const json = "json" in error ? error.json : undefined;
   if (typeof json === "object" && json !== null && "message" in json)
     return String(json.message).trim();
   return error.message.trim();

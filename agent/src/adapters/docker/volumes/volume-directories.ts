@@ -1,6 +1,5 @@
 import { chmod, mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { Portion } from "../../../model/sharing/portion";
 import { sandboxDirectory } from "../../../model/task/provision";
 import { taskPortions } from "../../../model/task/task";
 import type { TaskSpec } from "../../../model/task/task";
@@ -21,7 +20,7 @@ export class VolumeDirectories {
    * `refused`.
    */
   async mountsOf(spec: TaskSpec): Promise<Mount[]> {
-    const volumes = taskPortions(spec).flatMap(({ volume }: Portion) => volume ?? []);
+    const volumes = taskPortions(spec).flatMap(({ volume }) => volume ?? []);
     return Promise.all(
       volumes.map(async ({ id, directory = "", path, readOnly = false }) => {
         const source = this.path(directory);

@@ -61,7 +61,7 @@ export class Placeholders {
     }
     if (typeof value !== "object") return value;
     const entries = Object.entries(value).map(
-      ([key, one]: [string, Value]) => [key, this.replaced(one, known)] as const,
+      ([key, one]) => [key, this.replaced(one, known)] as const,
     );
     return Array.isArray(value) ? entries.map(([, one]) => one) : Object.fromEntries(entries);
   }

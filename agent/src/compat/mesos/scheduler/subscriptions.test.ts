@@ -13,7 +13,7 @@ class Door extends FakeControl {
   readonly disconnected: string[] = [];
   failure: Error | undefined;
 
-  override subscribe({ frameworkId }: SubscribeRequest = anyone): Promise<Subscription> {
+  override subscribe({ frameworkId } = anyone): Promise<Subscription> {
     if (this.failure) return Promise.reject(this.failure);
     const id = frameworkId ?? "f";
     return Promise.resolve({

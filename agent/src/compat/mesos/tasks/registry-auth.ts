@@ -34,7 +34,7 @@ function authsIn(data: string): object {
     const config: unknown = JSON.parse(Buffer.from(data, "base64").toString("utf8"));
     if (config instanceof Object) {
       // Older files have the contents of `auths` at the top level.
-      const auths: unknown = "auths" in config ? config.auths : config;
+      const auths = "auths" in config ? config.auths : config;
       if (auths instanceof Object) return auths;
     }
   } catch {

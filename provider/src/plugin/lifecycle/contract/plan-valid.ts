@@ -7,7 +7,7 @@ import {
   type Attributes,
 } from "../../schema/attribute";
 import { traitsOf } from "../../schema/traits";
-import { attributeOf, elementsOf, type Element } from "../../schema/walk";
+import { attributeOf, elementsOf } from "../../schema/walk";
 import { same } from "../../values/same-value";
 import { containsUnknown, type Value } from "../../values/value";
 import { isUnknown, UNKNOWN } from "../../values/unknown";
@@ -136,7 +136,7 @@ function elementViolations(
   if (wanted.length !== found.length) return [count(wanted.length, found.length, what, path)];
   const plannedAt = new Map(found);
   const priorAt = new Map(elementsOf(nested.nesting, prior));
-  return wanted.flatMap(([key, element]: Element) => {
+  return wanted.flatMap(([key, element]) => {
     const at = key === undefined ? path : [...path, key];
     const own = plannedAt.get(key);
     if (own === undefined) return [{ path: at, rule: "configured, but not planned" }];

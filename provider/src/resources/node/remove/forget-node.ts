@@ -1,7 +1,6 @@
-import { beginningMs } from "@covey/agent/x509";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isMissing } from "../../../client";
-import { reasonOf } from "../../../connection";
+import { beginningMs, reasonOf } from "../../../connection";
 import { clusterClient, othersOf } from "../node-access";
 import type { NodeAccess } from "../node-access";
 import type { Removal } from "./removal";
