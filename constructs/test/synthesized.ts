@@ -17,10 +17,11 @@ export interface Resource {
 export function synthesized(
   declare: (cluster: Cluster, stack: TerraformStack) => void,
   props: Partial<ClusterProps> = {},
+  host = Host.local(),
 ): (type: string, name: string) => Resource {
   const stack = new TerraformStack(new App(), "stack");
   const cluster = new Cluster(stack, "prod", { voters: 1, ...props });
-  cluster.addNode("a", Host.local());
+  cluster.addNode("a", host);
   declare(cluster, stack);
   const { resource } = JSON.parse(Testing.synth(stack)) as {
     resource: Record<string, Record<string, Resource>>;

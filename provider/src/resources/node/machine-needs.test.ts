@@ -15,7 +15,8 @@ const node = {
   docker_socket: "/run/docker.sock",
   config_hash: "a",
 };
-const bare = "user=0\ninstaller=apt\nmissing=nft\nmissing=rsync\nfirewall=ufw\n";
+const bare =
+  "user=0\ninstaller=apt\nmissing=libatomic.so.1\nmissing=nft\nmissing=rsync\nfirewall=ufw\n";
 
 /** @returns the plan's warnings about a machine without Docker */
 async function plan(changes: object, prior?: object, login = Promise.resolve()): Promise<string> {
@@ -38,7 +39,7 @@ async function plan(changes: object, prior?: object, login = Promise.resolve()):
 
 it("names all that a new node's machine lacks in one warning", async () => {
   expect(await plan({})).toMatch(
-    /docker.io ca-certificates nftables rsync\n.*ufw allow in on docker0/s,
+    /docker.io ca-certificates libatomic1 nftables rsync\n.*ufw allow in on docker0/s,
   );
 });
 
