@@ -74,6 +74,12 @@ it("keeps each password of several changes, but not one that is declared again",
   ]);
 });
 
+it("does not wait for the service itself, which may keep the value for another purpose", async () => {
+  await put("db", { keepsFormer: ["password"], ...secrets({ password: "new", group: "old: ü" }) });
+  await put("web", client("new"), 60_000);
+  expect(filesOf("db")).toEqual(["password=new", "group=old: ü"]);
+});
+
 it("keeps it for a client that is rolled back", async () => {
   await db("new");
   await put("web", client("new", { image: "web:2" }), 100);

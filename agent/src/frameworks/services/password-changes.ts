@@ -80,8 +80,10 @@ export class PasswordChanges {
 
   private holdersOf(keeper: ServiceSpec): string[] {
     const former = keeper.formerSecrets ?? [];
-    const services = Object.values(this.host.desired().services).filter(
-      (one) => this.mayLogIn(one, keeper) && (holdsAny(one, former) || this.lags(one, keeper)),
+    const services = Object.values(this.host.desired().services).filter((one) =>
+      one === keeper
+        ? this.parts.isChanging(one)
+        : this.mayLogIn(one, keeper) && (holdsAny(one, former) || this.lags(one, keeper)),
     );
     const jobs = this.parts
       .jobs()
@@ -94,8 +96,8 @@ export class PasswordChanges {
   }
 
   /**
-   * Whether a service that has the new password is still on its way to it. The keeper counts too. So
-   * does a client whose own passwords change, so that a database restarts after all that use it.
+   * Whether a service that has the new password is still on its way to it. That includes
+   * a client whose own passwords change, so that a database restarts after all that use it.
    */
   private lags(client: ServiceSpec, keeper: ServiceSpec): boolean {
     if (!holdsAny(client, loginSecretsOf(keeper))) return false;
