@@ -10,9 +10,9 @@ import hmac
 import os
 import subprocess
 import sys
+import unicodedata
 
 GROUP = "covey:changes-password"
-ROUNDS = 4096
 
 ACCEPT = """
 do $$
@@ -43,10 +43,14 @@ begin
   end if;
 end $$;
 """
+# The role's own hash counts too, because the change may end while a login is under way.
 HASHES = """
 select holder.rolpassword from pg_authid holder, pg_authid login
-where login.rolname = :'login' and starts_with(holder.rolname, format('covey:password:%s:', login.oid))
+where login.rolname = :'login' and starts_with(holder.rolpassword, 'SCRAM')
+  and (holder.oid = login.oid or starts_with(holder.rolname, format('covey:password:%s:', login.oid)))
 """
+# A login that has begun before the role joined the group must still find the former password.
+LET_LOGINS_END = "select pg_sleep(2);"
 
 
 def values_of(secret):
@@ -59,17 +63,19 @@ def values_of(secret):
     return values
 
 
-def hash_of(password, salt):
+def hash_of(password, salt, rounds=4096):
     # The form in which PostgreSQL stores a password for SCRAM (RFC 5803).
-    salted = hashlib.pbkdf2_hmac("sha256", password, salt, ROUNDS)
+    salted = hashlib.pbkdf2_hmac("sha256", password, salt, rounds)
     stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
     parts = [base64.b64encode(one).decode() for one in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
-    return "SCRAM-SHA-256${}:{}${}:{}".format(ROUNDS, *parts)
+    return "SCRAM-SHA-256${}:{}${}:{}".format(rounds, *parts)
 
 
 def matches(password, known):
-    salt = base64.b64decode(known.split("$")[1].split(":")[1])
-    return hmac.compare_digest(hash_of(password, salt), known)
+    rounds, salt = known.split("$")[1].split(":")
+    # PostgreSQL normalizes a password before it makes its own hash.
+    forms = {password, unicodedata.normalize("NFKC", password.decode(errors="replace")).encode()}
+    return any(hmac.compare_digest(hash_of(one, base64.b64decode(salt), int(rounds)), known) for one in forms)
 
 
 def accepting(role, passwords):
@@ -92,13 +98,14 @@ def may_log_in(role, password):
     psql = os.path.join(os.path.dirname(os.readlink(f"/proc/{process}/exe")), "psql")
     target = f"host={sockets} port={port} user=postgres dbname=postgres"
     known = subprocess.check_output(
-        [psql, "-qAtXw", "-v", "login=" + role, target], input=HASHES, text=True, timeout=10
+        [psql, "-qAtXw", "-v", "login=" + role, target], input=HASHES, text=True, timeout=60
     )
     return any(matches(password, one) for one in known.split())
 
 
 if __name__ == "__main__":
     if sys.argv[1] == "accept":
-        print(accepting(sys.argv[2], values_of("password")))
+        values = values_of("password")
+        print(accepting(sys.argv[2], values), LET_LOGINS_END if len(values) > 1 else "")
     elif not may_log_in(os.environ["PAM_USER"], sys.stdin.buffer.read().rstrip(b"\0")):
         sys.exit(1)
