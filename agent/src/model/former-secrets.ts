@@ -33,20 +33,42 @@ export function withFormerFiles({ provision, formerSecrets }: ServiceSpec): Prov
   return { ...provision, secrets: [...(provision.secrets ?? []), ...files] };
 }
 
-/** Whether a secret or a variable has one of the passwords as a whole word, also within a URL. */
-export function holdsAny({ env, provision }: Holding, passwords: readonly SecretFile[]): boolean {
-  const texts = [...Object.values(env), ...(provision?.secrets ?? []).map(({ value }) => value)];
-  return passwords.some(({ value }) => {
-    const inUrl = withoutEscapes(encodeURIComponent(value.toWellFormed()));
-    return texts.some((text) => hasWord(text, value) || hasWord(withoutEscapes(text), inUrl));
+/**
+ * Whether a secret or a variable has one of the passwords as a whole word. A weak password may also be
+ * the name of a user or a database, so a text that has one of `unless` does not count.
+ */
+export function holdsAny(
+  { env, provision }: Holding,
+  passwords: readonly SecretFile[],
+  unless: readonly SecretFile[] = [],
+): boolean {
+  const texts = [
+    ...Object.entries(env).flatMap(([name, value]) =>
+      /pass|pwd|secret|auth/i.test(name) || value.includes("://") ? value : [],
+    ),
+    ...(provision?.secrets ?? []).map(({ value }) => value),
+  ];
+  return passwords.some(({ name, value }) => {
+    const others = unless.filter((one) => one.name === name);
+    return texts.some((text) => has(text, value) && !others.some((one) => has(text, one.value)));
   });
 }
 
-/** Encoders differ in which signs they escape. */
+/** The groups are a URL's password and its query. */
+const url = /[\w+.-]{1,32}:\/\/(?:[^\s:@/]*:(\S*)@)?[^\s?]*(\?\S*)?/g;
+
+function has(text: string, password: string): boolean {
+  if (text === password) return true;
+  const parts = text.replaceAll(url, " $1 $2 ");
+  const forms = [password, encodeURIComponent(password.toWellFormed())];
+  return forms.some((one) => hasWord(withoutEscapes(parts), withoutEscapes(one)));
+}
+
+/** Encoders of URLs differ in which signs they escape. Files escape by a backslash, or double a quote. */
 function withoutEscapes(text: string): string {
-  return text.replaceAll(/%([0-9a-f]{2})/gi, (_, code: string) =>
-    String.fromCharCode(parseInt(code, 16)),
-  );
+  return text
+    .replaceAll(/%([0-9a-f]{2})/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)))
+    .replaceAll(/[\\'"]/g, "");
 }
 
 function hasWord(text: string, word: string): boolean {

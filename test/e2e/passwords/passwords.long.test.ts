@@ -15,6 +15,8 @@ const place = new LabCluster();
 const patience = { deadlineMs: 600_000, everyMs: 2000 };
 const variables = ["SHOP_URL", "ADMIN_URL", "CACHE_URL", "QUEUE_URL"];
 const client = readFileSync(join(__dirname, "client.py"), "utf8");
+/** Longer than PAM takes. */
+const third = "third".repeat(120);
 let images: string[];
 
 function deploy(password: string, command = ["python3", "/client.py"]) {
@@ -87,7 +89,7 @@ beforeAll(async () => {
   ])
     images.push(await ensure(() => undefined));
   await place.up(3, images);
-  expectDone(await deploy("the first"));
+  expectDone(await deploy("shop"));
 });
 
 afterAll(() => place.down());
@@ -102,12 +104,20 @@ it("changes a database's password without a failed login, and then refuses the f
 
 it("keeps the former password, and only that, for a client that is rolled back", async () => {
   const [since, former] = [new Date(), await urlOf("SHOP_URL")];
-  expect((await deploy("third", ["false"])).text).toContain("rolled back");
+  await place.covey(
+    "exec",
+    "db",
+    "psql",
+    "-c",
+    "create role analyst login password 'own' in role shop",
+  );
+  expect((await deploy(third, ["false"])).text).toContain("rolled back");
   expect(await tryLogin(former)).toBe("admitted");
-  expect(await tryLogin(former.replace(/:[^:]*@/, ":third@"))).toBe("admitted");
-  for (const guess of ["the%20first", "thir", "thirdx"])
+  expect(await tryLogin(former.replace(/:[^:]*@/, `:${third}@`))).toBe("admitted");
+  expect(await tryLogin(former.replace(/\/\/.*@/, "//analyst:own@"))).toBe("admitted");
+  for (const guess of ["shop", "third", "own"])
     expect(await tryLogin(former.replace(/:[^:]*@/, `:${guess}@`))).toBe("refused");
-  expectDone(await deploy("third"));
+  expectDone(await deploy(third));
   await awaitEndOfFormer();
   expect(await outcomesSince(since)).toEqual(variables.map((one) => `${one} admitted`).sort());
   expect(await tryLogin(former)).toBe("refused");
@@ -118,7 +128,7 @@ it("changes the generated passwords in a rotation, and refuses no client meanwhi
   const former = [...(await Promise.all(variables.slice(1).map(urlOf))), ...(await membersUrls())];
   for (const url of former) expect(await tryLogin(url)).toBe("admitted");
   place.options = { secretsVersion: 2 };
-  expectDone(await deploy("third"));
+  expectDone(await deploy(third));
   await awaitEndOfFormer();
   // Each switchover cuts connections, as in any update of the members.
   expect((await outcomesSince(since)).filter((one) => one.endsWith("refused"))).toEqual([]);

@@ -80,6 +80,32 @@ it("does not wait for the service itself, which may keep the value for another p
   expect(filesOf("db")).toEqual(["password=new", "group=old: ü"]);
 });
 
+it("brings no ended password back by a rollback of the server, or of a client without uses", async () => {
+  const [old, now] = ["a".repeat(64), "b".repeat(64)];
+  for (const [password, image] of [
+    [old, "one:1"],
+    [now, "one:2"],
+  ] as const) {
+    await put("cache", { image, keepsFormer: ["password"], ...secrets({ password }) });
+    await put(
+      "app",
+      {
+        image,
+        ...secrets({ url: `redis://default:${password}@cache`, key: password.toUpperCase() }),
+      },
+      60_000,
+    );
+  }
+  for (const name of ["app", "cache"]) {
+    const history = await bench.cluster.settled(bench.services.serviceHistory(name));
+    await bench.cluster.settled(bench.services.rollbackService(name, history.at(-1)?.version));
+    await bench.pass(60_000);
+    expect(bench.view(name).spec.image).toBe("one:1");
+  }
+  expect(filesOf("cache")).toEqual([`password=${now}`]);
+  expect(filesOf("app")).toEqual([`url=redis://default:${now}@cache`, `key=${old.toUpperCase()}`]);
+});
+
 it("keeps it for a client that is rolled back", async () => {
   await db("new");
   await put("web", client("new", { image: "web:2" }), 100);

@@ -47,8 +47,19 @@ export class PasswordChanges {
   /** Whether the definition has a former password that still works. */
   spares(client: Client): boolean {
     return this.keepers().some(
-      (keeper) => this.mayLogIn(client, keeper) && holdsAny(client, keeper.formerSecrets ?? []),
+      (keeper) =>
+        this.mayLogIn(client, keeper) &&
+        holdsAny(client, keeper.formerSecrets ?? [], loginSecretsOf(keeper)),
     );
+  }
+
+  /** The passwords that the services accept. */
+  live(): ReadonlySet<string> {
+    const secrets = Object.values(this.host.desired().services).flatMap((one) => [
+      ...loginSecretsOf(one),
+      ...(one.formerSecrets ?? []),
+    ]);
+    return new Set(secrets.map(({ value }) => value));
   }
 
   viewOf(name: string): Pick<ServiceView, "formerPasswords"> {
@@ -79,15 +90,14 @@ export class PasswordChanges {
   }
 
   private holdersOf(keeper: ServiceSpec): string[] {
-    const former = keeper.formerSecrets ?? [];
+    const hasFormer = (one: Holding): boolean =>
+      holdsAny(one, keeper.formerSecrets ?? [], loginSecretsOf(keeper));
     const services = Object.values(this.host.desired().services).filter((one) =>
       one === keeper
         ? this.parts.isChanging(one)
-        : this.mayLogIn(one, keeper) && (holdsAny(one, former) || this.lags(one, keeper)),
+        : this.mayLogIn(one, keeper) && (hasFormer(one) || this.lags(one, keeper)),
     );
-    const jobs = this.parts
-      .jobs()
-      .filter((one) => this.mayLogIn(one, keeper) && holdsAny(one, former));
+    const jobs = this.parts.jobs().filter((one) => this.mayLogIn(one, keeper) && hasFormer(one));
     const titles = [
       ...services.map(({ name }) => `service '${name}'`),
       ...jobs.map(({ name }) => `job '${name}'`),

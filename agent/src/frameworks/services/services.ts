@@ -244,7 +244,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       judgeAgain: (name) => this.tell((at) => this.scheduler.decideAgain(at, name)),
       evidence: (name) => this.queries.evidence(name, this.kernelView(), host.clock.wallMs()),
       wayBack: (bad, good) => {
-        const renewed = this.passwords.spares(good) ? good : withPasswordsOf(bad, good);
+        const renewed = this.passwords.spares(good)
+          ? good
+          : withPasswordsOf(bad, good, this.passwords.live());
         return sameContainers(bad, renewed) ? good : renewed;
       },
       tookBack: ({ bad, good, why }) => {
@@ -587,11 +589,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
     const earlier = withDomainsOf(before, withCountOf(before, spec));
-    const renewed = withPasswordsOf(before, earlier);
+    const renewed = withPasswordsOf(before, earlier, this.passwords.live());
     if (renewed !== earlier && sameContainers(before, renewed))
       throw new ControlError(
         "conflict",
-        `version '${version}' of service '${name}' differs only in a password of 'uses', which its database does not accept: choose another version from 'covey history ${name}' by --to, or change the password back in the program`,
+        `version '${version}' of service '${name}' differs only in a password that a deploy has replaced: choose another version from 'covey history ${name}' by --to, or change the password back in the program`,
       );
     const after = await this.equipped(renewed);
     await this.skipTrials(after);

@@ -13,6 +13,8 @@ import sys
 import unicodedata
 
 GROUP = "covey:changes-password"
+# PAM cuts a password off near 512 bytes.
+BYTES_CHECKED = 500
 
 ACCEPT = """
 do $$
@@ -43,10 +45,11 @@ begin
   end if;
 end $$;
 """
-# The role's own hash counts too, because the change may end while a login is under way.
+# The role's own hash counts too. The change may end during a login, and the group includes its members' members.
 HASHES = """
 select holder.rolpassword from pg_authid holder, pg_authid login
 where login.rolname = :'login' and starts_with(holder.rolpassword, 'SCRAM')
+  and coalesce(login.rolvaliduntil > now(), true)
   and (holder.oid = login.oid or starts_with(holder.rolname, format('covey:password:%s:', login.oid)))
 """
 # A login that has begun before the role joined the group must still find the former password.
@@ -74,13 +77,13 @@ def hash_of(password, salt, rounds=4096):
 def matches(password, known):
     rounds, salt = known.split("$")[1].split(":")
     # PostgreSQL normalizes a password before it makes its own hash.
-    forms = {password, unicodedata.normalize("NFKC", password.decode(errors="replace")).encode()}
+    forms = {password[:BYTES_CHECKED], unicodedata.normalize("NFKC", password.decode(errors="replace")).encode()}
     return any(hmac.compare_digest(hash_of(one, base64.b64decode(salt), int(rounds)), known) for one in forms)
 
 
 def accepting(role, passwords):
     # The statement after which the role logs in with each of these. With one, PostgreSQL itself checks it.
-    hashes = [f"'{hash_of(one.encode(), os.urandom(16))}'" for one in passwords if len(passwords) > 1]
+    hashes = [f"'{hash_of(one.encode()[:BYTES_CHECKED], os.urandom(16))}'" for one in passwords if len(passwords) > 1]
     return ACCEPT.format(role=f"'{role}'", hashes=", ".join(hashes), group=GROUP)
 
 

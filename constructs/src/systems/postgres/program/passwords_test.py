@@ -1,3 +1,4 @@
+import re
 import unittest
 
 import passwords
@@ -21,6 +22,11 @@ class Matches(unittest.TestCase):
 
 
 class Accepting(unittest.TestCase):
+    def test_admits_a_password_that_pam_has_cut_off(self):
+        password = "L0ng" * 150
+        known = re.findall(r"SCRAM[^']+", passwords.accepting("shop", ["old", password]))[1]
+        self.assertTrue(passwords.matches(password.encode()[:511], known))
+
     def test_sends_hashes_alone_and_none_without_a_former_password(self):
         both = passwords.accepting("shop", ["old secret", "new secret"])
         self.assertEqual(both.count("SCRAM-SHA-256$"), 2)
