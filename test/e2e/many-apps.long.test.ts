@@ -58,6 +58,8 @@ async function destroy(stack: Stack): Promise<void> {
 
 async function expectProductionUndisturbed(): Promise<void> {
   await Promise.all(traffic.map((one) => one.flows(8)));
+  if (traffic.some(({ failures }) => failures.length > 0))
+    process.stderr.write(await covey("logs", "prod-web", "--tail", "80"));
   expect(traffic.map(({ failures, cutOff }) => ({ failures, cutOff }))).toEqual(
     onAll({ failures: [], cutOff: 0 }),
   );
@@ -303,31 +305,20 @@ describeWith("a lab", missingForLab, "many apps on one cluster", () => {
   it("the previews' key neither reads nor changes production by any command", async () => {
     const asPreview = covey.with({ cwd: "/", env: { COVEY_ACCESS_KEY: previewKey }, flags: [] });
     const commands = [
-      "exec prod-web true",
-      "logs prod-web",
-      "why prod-web",
-      "history prod-web",
-      "restart prod-web",
-      "rollback prod-web",
-      "scale prod-web 0",
-      "run prod-migrate",
-      "forward db",
-      "volumes show db",
-      "volumes export db -",
-      "drain node-1",
-      "forget node-1",
-      "principals",
-      "audit",
-      "backup",
+      ...["logs", "why", "history", "restart", "rollback", "ended"].map(
+        (verb) => `${verb} prod-web`,
+      ),
+      ...["why", "snapshot", "rm"].map((verb) => `volumes ${verb} db`),
+      ...["exec prod-web true", "run prod-migrate", "runs prod-migrate", "forward db"],
+      ...["drain node-1", "forget node-1", "principals", "audit", "backups"],
     ];
+    const others = [];
     for (const command of commands) {
       const { code, stderr } = await asPreview.tries(...command.split(" "));
-      expect([command, code > 0, stderr]).toEqual([
-        command,
-        true,
-        expect.stringMatching(/may not|there is no|no task/),
-      ]);
+      if (code === 0 || !/may not|there is no|no task/.test(stderr))
+        others.push({ command, code, stderr });
     }
+    expect(others).toEqual([]);
     for (const list of ["services", "tasks", "jobs", "volumes", "images", "domains"])
       expect(await asPreview(list)).not.toMatch(/prod|staging/);
     expect(await asPreview("services")).toContain("pr-data-db");
