@@ -288,7 +288,7 @@ it("deploys a fix while a voter that died half-way is off, and completes after i
   const fix = await startDeploy().ended;
   expectDone(fix);
   expect(fix.text).toContain(`Node '${victim}' is lost`);
-  expect(await place.covey("exec", "db", "printenv", "GREETING")).toBe("fixed\n");
+  expect(await place.covey("exec", "db", "sh", "-c", "echo $GREETING")).toBe("fixed\n");
   expect(await statusesAt("h4", before)).toEqual([401, 403]);
   await lab.boot(victim);
   expectDone(await startDeploy().ended);
