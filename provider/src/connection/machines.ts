@@ -12,7 +12,7 @@ import type { SshTarget } from "./ssh/ssh-target";
 export type NodeTarget =
   { readonly kind: "local" } | { readonly kind: "ssh"; readonly ssh: SshTarget };
 
-export interface MachineLimits {
+interface MachineLimits {
   /** How many machines, and as many containers, the provider works on at once. The others wait. */
   readonly machinesMax: number;
   /** How long an unused connection is kept for the next operation. */
