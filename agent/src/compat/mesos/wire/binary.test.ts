@@ -90,7 +90,7 @@ describe("a message in bytes", () => {
     ["an enum's unknown number, required", "5a02 0863", "strict.mode is missing: it is required"],
     ["a string that is cut", "52 04 0a0561", "inner cannot be read: its bytes end too early"],
     ["a length beyond the end", "3a ffffffff0f 61", "text cannot be read: its bytes end too early"],
-    ["a varint that is cut", "28 ffffff", "the body cannot be read: its bytes end too early"],
+    ["a varint that is cut", "28 ffffff", "count cannot be read: its bytes end too early"],
     ["a packed one that is cut", "6a 01 80", "numbers[0] cannot be read: its bytes end too early"],
     [
       "a varint without an end",
@@ -104,7 +104,7 @@ describe("a message in bytes", () => {
     [
       "groups as deep as the bytes are long",
       "a306".repeat(100_000),
-      "the body cannot be read: maximum nesting depth exceeded",
+      "the body cannot be read: max depth exceeded",
     ],
   ])("names what is wrong: %s", (_what, bytes, message) => {
     const reading = (): unknown => read(bytes);
