@@ -176,6 +176,6 @@ it("takes pieces that are repeated or overlap, and fails after a gap", async () 
   expect(await take(0, "ab")).toBe(false);
   const stream = await sources.open({ kind: "upload", key: "k" });
   await Promise.all([take(0, "ab"), take(0, "a"), take(1, "bcd")]);
-  expect(String(stream.read())).toBe("abcd");
+  expect(String(stream.read(stream.readableLength))).toBe("abcd");
   await expect(Promise.all([buffer(stream), take(5, "")])).rejects.toThrow("lost a part");
 });
