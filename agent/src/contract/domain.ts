@@ -5,13 +5,33 @@ import type { RuleProblem } from "./rule";
 export interface Claim {
   readonly domain: string;
   readonly service: string;
+  /** The service has only the requests below this path. Absent: it has all others. */
+  readonly path?: string | undefined;
+  /** The host only redirects to this domain of the service. */
+  readonly redirectsTo?: string | undefined;
   /** Present if `service` is a load balancer: the services to which it leads this host. */
   readonly leadsTo?: readonly string[] | undefined;
 }
 
+export interface DomainAddress {
+  readonly address: string;
+  /** Absent: no node has it. It may be that of a proxy or a router. */
+  readonly node?: string | undefined;
+  /** That node has a ready instance of a load balancer for the domain. */
+  readonly isLiving: boolean;
+}
+
 /** An entry in the answer of `GET /v1/domains`. */
 export interface DomainView extends Claim {
-  /** When its certificate expires, calendar time. undefined: the cluster has got none for it. */
+  /** Where a browser finds it. */
+  readonly url?: string | undefined;
+  /** Every instance of the load balancers has its present route and certificate. */
+  readonly isServed?: boolean | undefined;
+  /** Its service shows the page for maintenance. */
+  readonly isInMaintenance?: boolean | undefined;
+  /** Its addresses in public DNS. undefined: the master has not asked yet, or got no answer. */
+  readonly addresses?: readonly DomainAddress[] | undefined;
+  /** When its certificate expires, calendar time. undefined: it has none. */
   readonly notAfterMs?: number | undefined;
   /** Why it is not served, or has no certificate. */
   readonly problem?: string | undefined;
