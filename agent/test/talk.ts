@@ -1,5 +1,13 @@
 import { once } from "node:events";
-import { type ClientOptions, WebSocket } from "ws";
+import type { Server } from "node:http";
+import { type ClientOptions, WebSocket, WebSocketServer } from "ws";
+
+/** The server answers each message of a WebSocket with this text. */
+export function answerTalks(server: Server, text: string): void {
+  new WebSocketServer({ server }).on("connection", (socket) =>
+    socket.on("message", () => socket.send(text)),
+  );
+}
 
 /** One WebSocket. It never connects again, so an answer proves that it was not cut. */
 export class Talk {

@@ -20,7 +20,7 @@ function hostOf(title: string, domain: string): string {
   const { hostname, href } = new URL(text);
   if (href !== `http://${hostname}/`)
     throw refuse(
-      `is more than a host name; write '${hostname}'. A load balancer's rules route paths`,
+      `is more than a host name; write '${hostname}', and give a path as the prop 'path'`,
     );
   return hostname.replace(/\.$/, "");
 }

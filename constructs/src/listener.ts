@@ -24,13 +24,19 @@ export interface Guards {
 
 const guards = ["allow", "users", "rateLimit"] as const;
 
+interface ToPort {
+  /** The name of the service's port that gets the requests. @default its first port */
+  readonly servicePort?: string;
+}
+
 /** Matches requests by their host, their path, or both. */
-export type Rule = Guards & {
-  /** Gets the requests that match. */
-  readonly service: Target;
-  /** The service speaks HTTP/2 without TLS, as gRPC does. @default as the listener */
-  readonly http2?: boolean | Late;
-} & (
+export type Rule = Guards &
+  ToPort & {
+    /** Gets the requests that match. */
+    readonly service: Target;
+    /** The service speaks HTTP/2 without TLS, as gRPC does. @default as the listener */
+    readonly http2?: boolean | Late;
+  } & (
     | {
         /** `shop.example.org`, or `*.example.org` for all subdomains. @default any host */
         readonly host: string;
@@ -40,7 +46,7 @@ export type Rule = Guards & {
     | { readonly host?: string; readonly path: string }
   );
 
-interface Port {
+interface Port extends ToPort {
   /** Port on the nodes' addresses, outside the range that nodes give to tasks. */
   readonly port: number;
   /** Listens only on 127.0.0.1 of the nodes, for a proxy on the same machine. @default false */
@@ -114,7 +120,7 @@ export function listenerConfig(
     ...(trustProxy && {
       trustProxy: whenKnown(trustProxy, (known) => ({ ...known, from: listOf(known.from) })),
     }),
-    ...(service !== undefined && { service: nameOf(service) }),
+    ...(service !== undefined && { service: targetOf(where, service, listener) }),
     ...(holdsAny(rules) && {
       rules: whenKnown(rules, (known) => known.map((rule) => ruleConfig(where, rule))),
     }),
@@ -138,7 +144,7 @@ function ruleConfig(where: string, rule: Rule): LoadBalancerListenersRules {
   return {
     ...given(rule, "host", "http2", ...guards),
     ...(path !== undefined && { pathPrefix: path }),
-    service: nameOf(service),
+    service: targetOf(where, service, rule),
   };
 }
 
@@ -153,6 +159,19 @@ export function servicesOf(listeners: readonly Listener[]): readonly Service[] {
 
 export function checkPort(where: string, port: number): void {
   checked(port, isPort, () => new RangeError(`${where}: port is ${port}, must be 1 to 65535`));
+}
+
+/** DNS has each further port of a service under a name of its own. */
+function targetOf(where: string, service: Target, { servicePort }: ToPort): string {
+  const name = nameOf(service);
+  if (servicePort === undefined) return name;
+  const ports = typeof service === "string" || isLate(service.ports) ? undefined : service.ports;
+  const names = ports?.map((port) => port.name);
+  if (names && !names.includes(servicePort))
+    throw new Error(
+      `${where}: servicePort is '${servicePort}', but service '${name}' has no port of that name; choose one of: ${names.join(", ")}`,
+    );
+  return names?.[0] === servicePort ? name : `${name}--${servicePort}`;
 }
 
 function nameOf(target: Target): string {

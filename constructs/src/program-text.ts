@@ -10,6 +10,7 @@ const commentLines: Readonly<Record<string, RegExp>> = {
   py: hash,
   pl: hash,
   awk: hash,
+  lua: /^\s*(--|$)/,
   erl: percent,
   hrl: percent,
   java: /^\s*(\/\/|$)/,

@@ -1,6 +1,7 @@
 import { Aspects, TerraformProvider, TerraformStack } from "./engine";
 import type { IConstruct } from "./engine";
 import { bringProvider } from "./bring-provider";
+import { declareDomains } from "./declared-domains";
 import { CoveyProvider } from "./generated/provider";
 import { declareMoves } from "./moves";
 import { keepRenamedImages } from "./renamed-images";
@@ -21,7 +22,7 @@ export function declareProvider(scope: IConstruct): void {
   Aspects.of(stack).add({
     visit: (node) => {
       if (node !== stack) return;
-      if (!isDeclared(stack)) new CoveyProvider(stack, "covey");
+      declareDomains(stack, declaredIn(stack) ?? new CoveyProvider(stack, "covey"));
       declareMoves(stack);
       keepRenamedImages(stack);
     },
@@ -30,14 +31,14 @@ export function declareProvider(scope: IConstruct): void {
 }
 
 /**
- * Whether the program declares the provider, by any class: users may generate one from the schema.
+ * The provider that the program declares, by any class: users may generate one from the schema.
  * A provider with an alias does not count, because resources use it only by name.
  */
-function isDeclared(stack: TerraformStack): boolean {
+function declaredIn(stack: TerraformStack): TerraformProvider | undefined {
   return stack.node
     .findAll()
     .filter((one) => TerraformProvider.isTerraformProvider(one))
-    .some(
+    .find(
       (one) =>
         one.terraformResourceType === CoveyProvider.tfResourceType &&
         one.alias === undefined &&

@@ -1,5 +1,4 @@
 import { dependOn } from "./depend-on";
-import { domainsOf } from "./domains";
 import type { Construct } from "./engine";
 import { Service as ServiceResource } from "./generated/service";
 import type {
@@ -22,6 +21,7 @@ import type { Linkable } from "./uses";
 import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
 import type { InCluster, WorkloadProps } from "./workload";
+import { siteConfig, type SiteProps } from "./site";
 
 /** How a new version takes the place of the old one. */
 export interface Update {
@@ -77,7 +77,7 @@ export interface Content {
   readonly startEmpty?: boolean;
 }
 
-export interface ServiceProps extends WorkloadProps {
+export interface ServiceProps extends SiteProps, WorkloadProps {
   /** For a system's services besides its `MemberSet`: plans then name the system. @default none */
   readonly system?: SystemPart;
   /**
@@ -125,12 +125,6 @@ export interface ServiceProps extends WorkloadProps {
    * @default false
    */
   readonly everywhere?: boolean | Late;
-  /**
-   * Host names such as `shop.example.org`. Load balancers with `servesDomains` lead their requests to
-   * the first port, and get their certificates.
-   * @default none
-   */
-  readonly domains?: readonly string[];
   /**
    * Folders whose files may end with their container, such as a cache. A new version is refused if
    * its image has a `VOLUME` that is neither mounted nor within one of these.
@@ -294,7 +288,7 @@ export class Service extends Workload implements Linkable {
         "scratch",
         "keepsFormer",
       ),
-      ...this.ofDomains(config),
+      ...siteConfig(this.title, config),
       ...this.ofSystems(config),
       ...this.optional(config),
     };
@@ -340,10 +334,6 @@ export class Service extends Workload implements Linkable {
       ...given(props, "yields"),
       ...(loadCommand && { loadCommand: { command: listOf(loadCommand) } }),
     };
-  }
-
-  private ofDomains({ domains = [] }: ServiceProps): Partial<ServiceResourceConfig> {
-    return holdsAny(domains) ? { domains: domainsOf(this.title, domains) } : {};
   }
 
   /** The props that systems with several members need. */

@@ -6,7 +6,14 @@ import { realpathSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 // First, because the modules loaded after it must not print into the handshake.
-import { attributes, isUnknown, type Resource, serveProvider, withProviderData } from "./plugin";
+import {
+  attributes,
+  types,
+  isUnknown,
+  type Resource,
+  serveProvider,
+  withProviderData,
+} from "./plugin";
 import {
   recoveringVariable,
   recoveryVariable,
@@ -84,6 +91,11 @@ export const provider = withProviderData<ProviderData>().provider({
         description:
           "The `access_key` of a cluster, used to import services; or a key from `covey principals key`, which also serves all resources whose `cluster` is just the cluster's name. Default: COVEY_ACCESS_KEY.",
       }),
+      domains: attributes.map(types.string, {
+        optional: true,
+        description:
+          'The service of each domain in this configuration, as `{ "example.org/blog" = "blog" }`. Terraform may remove a renamed service long before it shows the provider the new one. With this, the old one serves until then. Covey\'s constructs set it.',
+      }),
       through: attributes.string({
         optional: true,
         validators: [engineAddress()],
@@ -93,7 +105,8 @@ export const provider = withProviderData<ProviderData>().provider({
     },
   },
   configure(context, config) {
-    const data = dataOf(knownText(config.access_key));
+    const domains = isUnknown(config.domains) ? null : config.domains;
+    const data = { ...dataOf(knownText(config.access_key)), domains: domains ?? {} };
     useOwnKey(data.accessKey);
     const through = knownText(config.through) ?? setting("COVEY_THROUGH");
     const dial = through === undefined ? undefined : throughEngine(data, through);

@@ -65,6 +65,21 @@ module.exports = {
       "records.read(a)",
     ],
   },
+  "load-balancer": {
+    message: "Read a load balancer with balancerOf of agent/src/model/balancer/balancer.ts.",
+    files: product,
+    ignores: [unitTests, "agent/src/model/balancer/balancer.ts"],
+    selectors: [
+      textWith("COVEY_(LOAD_BALANCER|STATUS_TOKEN)|HAPROXY_(ROUTE_OPTIONS|REPORTS_SOCKET)"),
+      "MemberExpression[computed=true][property.object.name=balancerVariables]",
+      "BinaryExpression[operator=in][left.object.name=balancerVariables]",
+    ],
+    examples: [
+      'env["COVEY_LOAD_BALANCER"]',
+      "env[balancerVariables.statusToken]",
+      "balancerVariables.settings in env",
+    ],
+  },
   "back-off": {
     message: "Count the attempts, and get the delay from backOffMs of agent/src/model/back-off.ts.",
     files: product,

@@ -56,6 +56,10 @@ const commandsByExtension: Readonly<Record<string, Commands>> = {
     // mawk lists the compiled program and does not run it. It has errors, but no warnings.
     return files.map((file) => ({ program, args: ["-W", "dump", "-f", file], clean: /^/ }));
   },
+  ".lua": async (files) => {
+    const program = await fromDebian("luac5.4", "lua5.4");
+    return files.map((file) => ({ program, args: ["-p", file] }));
+  },
   ".java": async (files) => {
     const program = await fromDebian("javac", "default-jdk-headless");
     const libraries = await classPathFor(files);

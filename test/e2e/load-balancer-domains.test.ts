@@ -3,11 +3,12 @@ import { EventEmitter, once } from "node:events";
 import { createServer, type RequestListener, type ServerResponse } from "node:http";
 import { balancerLines } from "../../agent/src/adapters/haproxy/line";
 import { systemClock } from "../../agent/src/adapters/system/clock";
-import { domainsMost, type Route, routeNames } from "../../agent/src/model/routes";
+import { balancerOf } from "../../agent/src/model/balancer/balancer";
+import { domainsMost, type Route } from "../../agent/src/model/routes";
 import { InstanceRoutes } from "../../agent/src/node/routes/instance-routes";
 import type { Wanted } from "../../agent/src/node/routes/steps";
 import { silentLog } from "../../agent/test/fakes/silent-log";
-import { routeVariables } from "../../provider/src/resources/load-balancer/as-service";
+import { keptVariables } from "../../provider/src/resources/load-balancer/kept-attributes";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
 import { attempt } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
@@ -122,7 +123,7 @@ function want(...routes: Route[]): void {
       isPartial: false,
     },
     pems: Object.fromEntries(all.map(({ id, pem }) => [id, pem])),
-    options: routeVariables(balancing)[routeNames.variable] ?? "",
+    options: balancerOf({ env: keptVariables(balancing, "") })?.routeOptions ?? "",
   };
 }
 

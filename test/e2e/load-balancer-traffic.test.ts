@@ -179,15 +179,14 @@ describe.each([
     );
   });
 
-  it.each([
-    [[], "127.78.22.9"],
-    [["1.1.1.1, 2.2.2.2"], "1.1.1.1, 2.2.2.2, 127.78.22.9"],
-    [["1.1.1.1", "2.2.2.2, 3.3.3.3"], "1.1.1.1, 2.2.2.2, 3.3.3.3, 127.78.22.9"],
-  ])("turns X-Forwarded-For %j into the one line '%s'", async (sent, expected) => {
-    const lines = headers(...sent.map((value) => `X-Forwarded-For: ${value}`));
-    const seen = await curl(secure, "--interface", "127.78.22.9", ...lines);
-    expect(seen.match(/(?<=^x-forwarded-for: ).*/gim)).toEqual([expected]);
-  });
+  it.each([[[]], [["1.1.1.1, 2.2.2.2"]], [["1.1.1.1", "2.2.2.2, 3.3.3.3"]]])(
+    "turns X-Forwarded-For %j into one line with the client's true address",
+    async (sent) => {
+      const lines = headers(...sent.map((value) => `X-Forwarded-For: ${value}`));
+      const seen = await curl(secure, "--interface", "127.78.22.9", ...lines);
+      expect(seen.match(/(?<=^x-forwarded-for: ).*/gim)).toEqual(["127.78.22.9"]);
+    },
+  );
 
   it("removes a checked password if it is told to, and no other authorization", async () => {
     const login = ["-u", "ops:secret"];

@@ -5,14 +5,14 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { certificateSecrets, secretsDirectory } from "@covey/agent/contract";
+import { balancerStatus, certificateSecrets, secretsDirectory } from "@covey/agent/contract";
 import type { ExecSession, TaskExec } from "../../agent/src/ports/task-exec";
-import { routeVariables } from "../../provider/src/resources/load-balancer/as-service";
 import { usersSecret } from "../../provider/src/resources/load-balancer/balancing";
 import type { Balancing } from "../../provider/src/resources/load-balancer/balancing";
 import { usersConfig } from "../../provider/src/resources/load-balancer/guards";
 import { haproxyConfig } from "../../provider/src/resources/load-balancer/haproxy-config";
 import { haproxyProgram } from "../../provider/src/resources/load-balancer/haproxy-program";
+import { keptVariables } from "../../provider/src/resources/load-balancer/kept-attributes";
 import { ownCertificateSecret } from "../../provider/src/resources/load-balancer/own-certificates";
 import { requestLogVariables } from "../../provider/src/resources/load-balancer/request-log";
 import { attempt, run } from "../../scripts/command";
@@ -21,6 +21,7 @@ import { ask } from "./traffic";
 
 const statusPort = 8099;
 const headerBytes = 12;
+const noSuchName = 3;
 
 /** The ports of each service's instances, in the order of DNS answers. */
 type Services = Readonly<Record<string, readonly number[]>>;
@@ -79,6 +80,12 @@ export class LoneBalancer {
     });
   }
 
+  /** HAProxy's statistics, as the master reads them. */
+  async figures(): Promise<string> {
+    const asked = { path: balancerStatus.figuresPath, headers: { authorization: "Bearer token" } };
+    return (await ask({ host: this.setting.address, port: statusPort, ...asked })).text;
+  }
+
   log(): Promise<string> {
     return run("docker", ["logs", this.#container ?? ""]);
   }
@@ -103,8 +110,7 @@ export class LoneBalancer {
       PORT_STATUS: statusPort,
       COVEY_SERVICE: balancing.name,
       COVEY_TASK_ID: `${balancing.name}.1.a`,
-      COVEY_STATUS_TOKEN: "token",
-      ...routeVariables(balancing),
+      ...keptVariables(balancing, "token"),
       ...requestLogVariables(balancing),
     };
     return [
@@ -126,7 +132,8 @@ function answerTo(question: Buffer, { services, serversAt }: Setting): Buffer {
     ...ports.map((port) => record(toQuestion, 33, [0, 1, 0, 1, port >> 8, port & 255, ...host])),
     ...ports.map(() => record(host, 1, serversAt.split(".").map(Number))),
   ];
-  const flagsAndCounts = Buffer.from([0x85, 0, 0, 1, 0, ports.length, 0, 0, 0, ports.length]);
+  const code = ports.length > 0 ? 0 : noSuchName;
+  const flagsAndCounts = Buffer.from([0x85, code, 0, 1, 0, ports.length, 0, 0, 0, ports.length]);
   return Buffer.concat([question.subarray(0, 2), flagsAndCounts, asked, ...records]);
 }
 

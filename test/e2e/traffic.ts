@@ -42,7 +42,7 @@ class AnswerCutOff extends Error {}
 async function collect(answer: IncomingMessage): Promise<Answer> {
   let text = "";
   try {
-    for await (const chunk of answer) text += String(chunk);
+    for await (const chunk of answer.setEncoding("utf8")) text += String(chunk);
   } catch (cause) {
     throw new AnswerCutOff(`cut off after ${text.length} characters`, { cause });
   }

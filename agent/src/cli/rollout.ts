@@ -44,6 +44,10 @@ export function registerRollout(add: Add, inquire: Inquire): void {
     }),
   );
   addRollback(add("rollback <service>", "roll back to the last good version"), inquire);
+  addMaintenance(
+    add("maintenance <service>", "let its domains show the page for maintenance, or end that"),
+    inquire,
+  );
   inquire(
     add("renew <service>", "order a new certificate for a load balancer or a service now"),
     ([name = ""]) => ({
@@ -58,6 +62,18 @@ export function registerRollout(add: Add, inquire: Inquire): void {
       show: showHistory,
     }),
   );
+}
+
+function addMaintenance(command: Command, inquire: Inquire): void {
+  command.addArgument(command.createArgument("<state>").choices(["on", "off"]));
+  inquire(command, ([name = "", state]) => ({
+    ask: (client, call) =>
+      state === "on" ? client.beginMaintenance(name, call) : client.endMaintenance(name, call),
+    show: ({ maintenance }) =>
+      maintenance
+        ? `the domains of ${name} answer 503 until 'covey maintenance ${name} off'; its instances run on\n`
+        : `the domains of ${name} lead to its instances\n`,
+  }));
 }
 
 function addRollback(command: Command, inquire: Inquire): void {

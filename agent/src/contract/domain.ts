@@ -1,4 +1,6 @@
-import { balancerAttributesVariable } from "../model/node/firewall";
+import { balancerOf } from "../model/balancer/balancer";
+import { saysNothing } from "../model/definition/field";
+import { pathOf, type Site, siteFields, siteLimits } from "../model/site";
 import type { RuleProblem } from "./rule";
 
 /** A host name that a service has: by its `domains`, or by the rules of a load balancer. */
@@ -43,54 +45,84 @@ export interface RoutesView {
   readonly isServed: boolean;
   /** One sentence with the way out. */
   readonly problem?: string | undefined;
+  /** One sentence about a node that has older ones. Waiting may help. */
+  readonly lag?: string | undefined;
 }
 
-interface Claiming {
+interface Claiming extends Site {
   readonly name: string;
-  readonly domains?: readonly string[] | undefined;
   readonly servesDomains?: object | undefined;
   readonly certificate?: { readonly domains: readonly string[] } | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
-interface Listener {
-  readonly service: string | null;
-  readonly rules: readonly { readonly host: string | null; readonly service: string }[] | null;
-}
-
 /** Only a load balancer that serves domains has claims, because no other meets those of services. */
 export function claimsOf(spec: Claiming): Claim[] {
-  const { name: service, domains = [], servesDomains, certificate, env } = spec;
-  if (!servesDomains) return [...new Set(domains)].map((domain) => ({ domain, service }));
-  const listeners = listenersIn(env?.[balancerAttributesVariable]);
+  const { name: service, domains = [], redirectFrom = [], servesDomains, certificate } = spec;
+  const path = pathOf(spec);
+  if (!servesDomains)
+    return [
+      ...[...new Set(domains)].map((domain) => ({ domain, service, ...(path && { path }) })),
+      ...[...new Set(redirectFrom)].map((domain) => ({ domain, service, redirectsTo: domains[0] })),
+    ];
+  const listeners = balancerOf(spec)?.settings.listeners ?? [];
   const rules = listeners.flatMap((one) => one.rules ?? []);
-  const hosts = rules.flatMap(({ host }) => (host === null || host.startsWith("*") ? [] : host));
+  const hosts = rules.flatMap(({ host }) =>
+    host === undefined || host.startsWith("*") ? [] : host,
+  );
   return [...new Set([...hosts, ...(certificate?.domains ?? [])])].map((domain) => {
     const targets = [...rules.filter(({ host }) => host === domain), ...listeners];
     return { domain, service, leadsTo: targets.flatMap((one) => one.service ?? []) };
   });
 }
 
-function listenersIn(attributes = ""): readonly Listener[] {
-  try {
-    return [...(JSON.parse(attributes) as { listeners: Listener[] }).listeners];
-  } catch {
-    return [];
-  }
+/** The host with the path, as users write it. */
+export function placeOf({ domain, path = "" }: Claim): string {
+  return domain + path;
 }
 
 /** Load balancers may share a host. One that leads a host to a service does not take it from it. */
 export function clashes(a: Claim, b: Claim): boolean {
   if (a.domain !== b.domain || a.service === b.service || (a.leadsTo && b.leadsTo)) return false;
+  if (!a.leadsTo && !b.leadsTo) return a.path === b.path;
   return !a.leadsTo?.includes(b.service) && !b.leadsTo?.includes(a.service);
 }
 
-interface Routed extends Pick<Claiming, "domains" | "certificate" | "servesDomains"> {
+interface Routed extends Site, Pick<Claiming, "certificate" | "servesDomains"> {
   readonly ports: readonly { readonly protocol: string }[];
   readonly sharedPorts?: readonly number[] | undefined;
 }
 
 export function domainProblems(service: Routed): RuleProblem[] {
+  return [...portProblems(service), ...siteProblems(service)];
+}
+
+function siteProblems(site: Site): RuleProblem[] {
+  const { domains = [], redirectFrom = [], responseHeaders = {} } = site;
+  if (domains.length === 0) {
+    const given = Object.keys(siteFields).filter(
+      (name) => !saysNothing(siteFields[name as keyof Site], site[name as keyof Site]),
+    );
+    const message =
+      "it holds for the service's own domains, but there are none: add 'domains', or leave it out";
+    return given.map((name) => ({ path: [name], message }));
+  }
+  const both = redirectFrom.find((host) => domains.includes(host));
+  const bytes = Object.entries(responseHeaders).flat().join("::").length;
+  const problems = {
+    redirectFrom:
+      both &&
+      `${both} is in 'domains' too, and cannot both serve and redirect: remove it from one of the two`,
+    responseHeaders:
+      bytes > siteLimits.headerBytes &&
+      `they have ${bytes} bytes, but the limit is ${siteLimits.headerBytes}: let the service send the long ones itself`,
+  };
+  return Object.entries(problems).flatMap(([name, message]) =>
+    message ? { path: [name], message } : [],
+  );
+}
+
+function portProblems(service: Routed): RuleProblem[] {
   const { domains = [], certificate, servesDomains, ports, sharedPorts = [] } = service;
   const refuse = (message: string): RuleProblem[] => [{ path: ["domains"], message }];
   if (domains.length === 0) return [];

@@ -71,11 +71,12 @@ function schemaOfField(field: Field): z.ZodType {
 
 const encoder = new TextEncoder();
 
-function textSchema({ min, max, maxBytes, pattern }: TextField): z.ZodType {
+function textSchema({ min, max, maxBytes, pattern, check }: TextField): z.ZodType {
   let schema = z.string();
   if (min !== undefined) schema = schema.min(min);
   if (max !== undefined) schema = schema.max(max);
   if (pattern) schema = schema.regex(pattern.regex, `must be ${pattern.rule}`);
+  if (check) schema = schema.refine(check.test, `must be ${check.rule}`);
   if (maxBytes === undefined) return schema;
   return schema.refine(
     (value) => encoder.encode(value).length <= maxBytes,
@@ -84,12 +85,14 @@ function textSchema({ min, max, maxBytes, pattern }: TextField): z.ZodType {
 }
 
 /** Zod's own check of a record's keys would not say the rule. */
-function mapSchema({ keys, of, max }: MapField): z.ZodType {
+function mapSchema({ keys, of, min = 0, max }: MapField): z.ZodType {
   return z.record(z.string(), textSchema(of)).superRefine((all, context) => {
     const names = Object.keys(all);
     for (const name of names)
       if (!keys.regex.test(name))
         context.addIssue({ code: "custom", path: [name], message: `must be ${keys.rule}` });
+    if (names.length < min)
+      context.addIssue({ code: "custom", message: "must have an entry, or be left out" });
     if (names.length > max)
       context.addIssue({ code: "custom", message: `must be at most ${max} entries` });
   });

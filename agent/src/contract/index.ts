@@ -8,12 +8,10 @@ export { timeLimit } from "./client/time-limit";
 export { Endpoints, followRedirects, redirectTarget } from "./client/endpoints";
 export {
   allowedNetwork,
-  balancerAttributesVariable,
   firewall,
   firewallTable,
   linksFile,
   linksTable,
-  listenersOf,
 } from "../model/node/firewall";
 export { chosenPortsOf } from "../model/node/chosen-ports";
 export {
@@ -27,16 +25,17 @@ export { defaultIsolation, refusesPackets } from "../model/node/cluster-network"
 export { scopeKeyOf } from "../model/node/scope-table";
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
-export { type Claim, claimsOf, clashes, domainProblems, type DomainView } from "./domain";
+export { type Claim, claimsOf, clashes, domainProblems, placeOf, type DomainView } from "./domain";
+export { balancerSockets, boundsMs, recent, streamNiceness } from "../model/requests";
 export {
-  balancerSockets,
-  boundsMs,
-  recent,
-  reportsVariable,
-  streamNiceness,
-  usualErrorAlert,
-} from "../model/requests";
-export { routeNames } from "../model/routes";
+  balancerEnv,
+  balancerOf,
+  balancerVariables,
+  listenersOf,
+} from "../model/balancer/balancer";
+export { balancerFields, errorAlertField, httpsPortFields } from "../model/balancer/definition";
+export { siteFields } from "../model/site";
+export { routeNames, settingNames } from "../model/routes";
 export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";
 export { isPublicAddress } from "../model/private-address";
@@ -140,7 +139,7 @@ export { leastOf } from "../model/scale";
 export { scaleProblems, yieldingJobProblems } from "./scale";
 export type { ScaleView } from "./scale";
 export { everywhereProblems } from "./everywhere";
-export { nameSchema, rollbackSchema, serviceSchema, toServiceSpec } from "./service";
+export { nameSchema, retireSchema, rollbackSchema, serviceSchema, toServiceSpec } from "./service";
 export type {
   CanaryView,
   CertificateView,

@@ -391,9 +391,9 @@ const rows = {
     },
     routes: {
       meaning:
-        "An instance of this load balancer lacks a route or a certificate of a service's `domains`. It serves the others.",
+        "An instance of this load balancer lacks a route or a certificate of a service's `domains`, or its agent is silent. It serves the others.",
       remedy:
-        "If HAProxy refuses a certificate, run `covey renew SERVICE` with the service of that domain. Otherwise run `covey restart NAME`.",
+        "Restart a silent agent. If HAProxy refuses a certificate, run `covey renew SERVICE` with the service of that domain. Otherwise run `covey restart NAME`.",
       page: "guides/domains",
       alert: { ofLostNode: "never" },
     },

@@ -22,7 +22,7 @@ export { drainSchema, recoverSchema, revokeSchema, transferSchema, votersSchema 
 export { notifySchema } from "./notify";
 export { ownerSchema } from "./owner";
 export { principalSchema } from "./principal";
-export { rollbackSchema, serviceSchema } from "./service";
+export { retireSchema, rollbackSchema, serviceSchema } from "./service";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";
 export { importPieceSchema, importSchema, volumeActionSchema, volumeSchema } from "./volume";
 

@@ -162,7 +162,9 @@ export const api = {
   /** Its tasks end afterwards. */
   deleteService: remove("/v1/services/:name").answers(),
   /** Deletes the service once nothing leads to it. The answer lists what does; empty: it is deleted. */
-  retireService: post("/v1/services/:name/retire").answers<{ readonly users: readonly string[] }>(),
+  retireService: post("/v1/services/:name/retire", { body: "retireSchema" }).answers<{
+    readonly users: readonly string[];
+  }>(),
   /** Replaces all instances, one after the other. */
   restartService: post("/v1/services/:name/restart", once).answers<ServiceView>(),
   /** Stops one instance at once, without `mayStop` and `beforeStop`. Another takes its place. */
@@ -174,6 +176,10 @@ export const api = {
     ...once,
     body: "rollbackSchema",
   }).answers<ServiceView>(),
+  /** The service's domains show its `unavailablePage`, until `endMaintenance`. Its instances run on. */
+  beginMaintenance: put("/v1/services/:name/maintenance").answers<ServiceView>(),
+  /** The service's domains lead to its instances again. */
+  endMaintenance: remove("/v1/services/:name/maintenance").answers<ServiceView>(),
   /** Lets the master order a new certificate now. */
   renewCertificate: post("/v1/services/:name/renew", once).answers<ServiceView>(),
   /** The last versions, the newest first. */

@@ -33,6 +33,12 @@ export const rollbackSchema = z.strictObject({
   to: z.string().min(1).max(64).optional(),
 });
 
+/** `POST /v1/services/NAME/retire`. */
+export const retireSchema = z.strictObject({
+  /** The deploy is about to give the service's domains to another service. */
+  hasHeir: z.boolean().optional(),
+});
+
 type Parsed = ParsedOf<typeof serviceInputFields>;
 
 /** `PUT /v1/services/NAME`: the whole service, idempotent. */
@@ -287,6 +293,8 @@ export interface ServiceView {
   readonly programVersions?: readonly string[] | undefined;
   /** With `domains`, it sums up their certificates. */
   readonly certificate?: CertificateView | undefined;
+  /** Its domains show the page for maintenance. */
+  readonly maintenance?: true;
   /** undefined: the service has no `domains`. */
   readonly routes?: RoutesView | undefined;
   /**

@@ -96,6 +96,8 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       domains: {
         claim: (spec, store) => domains.claims.claim(spec, store),
         view: (spec) => domains.view(spec),
+        expectHeir: (spec) => domains.successions.expect(spec),
+        usersOf: (spec) => domains.successions.usersOf(spec),
       },
       facts,
       step: (step, at) => jobs.step(step, at),

@@ -1,11 +1,4 @@
 /** The requests that load balancers count for each service. */
-import { balancerAttributesVariable } from "./node/firewall";
-
-/**
- * Only load balancers with request figures have this variable. It names a socket in the container,
- * whose last client gets the counts.
- */
-export const reportsVariable = "HAPROXY_REPORTS_SOCKET";
 
 /** In a load balancer's container. Only the master's answers after HAProxy has stopped listening. */
 export const balancerSockets = {
@@ -56,49 +49,6 @@ export interface RequestReport extends Tally {
 
 /** Nodes keep the last five minutes in slots, so that a burst can be told from lasting errors. */
 export const recent = { slotMs: 15_000, slots: 20, failures: 3 } as const;
-
-/** The settings of the problem `requests-fail`, unless the program gives others. */
-export const usualErrorAlert = { percent: 2, minErrors: 10 };
-export type ErrorAlert = Readonly<typeof usualErrorAlert>;
-
-/** undefined: the service with this environment is no load balancer that raises the problem. */
-export function errorAlertOf(env: Readonly<Record<string, string>>): ErrorAlert | undefined {
-  if (!(reportsVariable in env)) return undefined;
-  const { error_alert: given } = attributesIn(env);
-  if (!given) return usualErrorAlert;
-  const { enabled, percent, min_errors: minErrors } = given;
-  return enabled === false ? undefined : { percent, minErrors };
-}
-
-export function isBalancer(env: Readonly<Record<string, string>>): boolean {
-  return balancerAttributesVariable in env;
-}
-
-/**
- * How long an instance that stops may take to finish the requests of this load balancer. undefined:
- * the service or task with this environment is no load balancer.
- */
-export function requestTimeoutMsOf(env: Readonly<Record<string, string>>): number | undefined {
-  return attributesIn(env).server_timeout_ms;
-}
-
-interface Attributes {
-  readonly server_timeout_ms?: number;
-  readonly error_alert?: {
-    readonly enabled?: boolean | null;
-    readonly percent: number;
-    readonly min_errors: number;
-  };
-}
-
-function attributesIn(env: Readonly<Record<string, string>>): Attributes {
-  const text = env[balancerAttributesVariable];
-  try {
-    return text === undefined ? {} : { ...(JSON.parse(text) as Attributes) };
-  } catch {
-    return {};
-  }
-}
 
 export function requestsIn({ buckets }: Tally): number {
   return buckets.reduce((sum, count) => sum + count, 0);

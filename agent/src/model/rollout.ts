@@ -56,7 +56,6 @@ export function plannedWaitMs(spec: Paced, instances: number): number {
 export const balancerStatus = {
   /** The name of the port. */
   port: "status",
+  healthPath: "/healthz",
   figuresPath: "/covey/servers",
-  /** The master recognizes load balancers by this variable, which holds the token for the figures. */
-  tokenVariable: "COVEY_STATUS_TOKEN",
 } as const;

@@ -2,17 +2,28 @@
 
 /** The agent and the configuration of a load balancer with `servesDomains` both use these names. */
 export const routeNames = {
-  /** Only such load balancers have this variable. It holds the options of HAProxy's servers. */
-  variable: "HAPROXY_ROUTE_OPTIONS",
   /** In memory, so that the certificates' keys reach no disk. */
   folder: "/dev/shm/covey-routes",
   hosts: "hosts.map",
+  paths: "paths.map",
+  settings: "settings.map",
   certificates: "certificates.list",
   backends: "backends.cfg",
   /** The section from which the backends take their settings. */
   defaults: "routes",
-  /** The backend for domains whose service has no ready instance. */
+  /** The backend for hosts that only redirect, and for services that have found no free one. */
   noInstance: "no-instance",
+} as const;
+
+/** A key in the map of settings is `ID/NAME`. */
+export const settingNames = {
+  redirect: "redirect",
+  headers: "headers",
+  /** `ID/login/TOKEN` is there for each header `Authorization` that may pass. */
+  login: "login",
+  maintenance: "maintenance",
+  /** Its value is another id, under which `0` and `1` are the parts of the page. */
+  page: "page",
 } as const;
 
 /** In one cluster. HAProxy cannot add backends while it runs, so it starts with one for each. */
@@ -20,14 +31,32 @@ export const domainsMost = 500;
 
 export interface Route {
   readonly service: string;
+  /** As `routeKey` writes them. */
   readonly domains: readonly string[];
   /** `ADDRESS:PORT` of each ready instance. */
   readonly servers: readonly string[];
+  /** The id of its entries in the table's `settings`. */
+  readonly settings?: string | undefined;
+  readonly redirect?:
+    { readonly from: readonly string[]; readonly settings: string | undefined } | undefined;
+}
+
+/** HAProxy looks for the longest key with which `HOST/PATH/` begins, so `/api` misses `/apiary`. */
+export function routeKey({ domain, path }: { domain: string; path?: string | undefined }): string {
+  return path === undefined ? domain : `${domain}${path}/`;
+}
+
+/** The host names of the routes, each once. */
+export function hostsIn(routes: readonly Route[]): Set<string> {
+  const keys = routes.flatMap(({ domains, redirect }) => [...domains, ...(redirect?.from ?? [])]);
+  return new Set(keys.map((key) => key.replace(/\/.*/, "")));
 }
 
 /** The routes and certificates that one load balancer shall serve. */
 export interface RouteTable {
   readonly routes: readonly Route[];
+  /** The entries of HAProxy's map of settings. A key never gets another value. */
+  readonly settings?: Readonly<Record<string, string>>;
   /** The id of each domain's certificate. No two domains have the same id. */
   readonly certificates: Readonly<Record<string, string>>;
   /** A new master does not know everything yet, so what the table lacks may still be wanted. */
@@ -65,9 +94,20 @@ export function serverName(service: string, server: string): string {
   return `${service}:${server}`;
 }
 
-/** The entry of a domain in HAProxy's map. The request log needs the service if it has no server. */
-export function targetOf(service: string, backend: string = routeNames.noInstance): string {
-  return `${backend}/${service}`;
+/**
+ * The route's entries in HAProxy's maps of hosts and paths. The request log needs the service if a
+ * request finds no server.
+ */
+export function targetsOf(
+  { service, domains, settings, redirect }: Route,
+  backend: string = routeNames.noInstance,
+): { readonly key: string; readonly target: string; readonly settings: string | undefined }[] {
+  const entries = (keys: readonly string[], to: string, id: string | undefined) =>
+    keys.map((key) => ({ key, target: [to, service, id ?? []].flat().join("/"), settings: id }));
+  return [
+    ...entries(domains, backend, settings),
+    ...entries(redirect?.from ?? [], routeNames.noInstance, redirect?.settings),
+  ];
 }
 
 export function backendOfTarget(target: string): string {

@@ -1,8 +1,9 @@
 import { consentPattern } from "./access/scopes";
+import { errorAlertField } from "./balancer/definition";
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, map, object, text, whole } from "./definition/field";
-import { domainsMost } from "./routes";
 import { instancesMost, scaleFields } from "./scale";
+import { domain, siteFields } from "./site";
 import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
 import { askedFields, healthInputFields } from "./task/health";
@@ -101,14 +102,6 @@ const updateFields = {
     says: "`manual`: the update waits for `covey promote`. Default: `auto`.",
   }),
 } as const;
-
-const domain = text({
-  pattern: {
-    regex:
-      /^(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
-    rule: "a domain in lower case, such as shop.example.org, without a wildcard",
-  },
-});
 
 /** An authority that issues certificates by ACME (RFC 8555). */
 const authorityFields = {
@@ -351,17 +344,18 @@ export const serviceFields = {
     fields: certificateFields,
     says: "A certificate that the cluster gets by ACME and renews. Instances find it with its key in `/run/secrets/certificate.pem`. They must answer the authority on port 80, as a load balancer with `https` does.",
   }),
-  domains: list({
-    inPlace: true,
-    optional: true,
-    of: domain,
-    max: domainsMost,
-    says: "Load balancers with `serves_domains` lead the requests for these hosts to the service's first port, and get their certificates.",
-  }),
+  ...siteFields,
   servesDomains: object({
     optional: true,
     fields: servingFields,
     says: "Only for the service of a `covey_load_balancer`, which sets it: the instances serve the `domains` of all services.",
+  }),
+  errorAlert: object({
+    ...errorAlertField,
+    inPlace: true,
+    since: "0.6.0",
+    withoutIt: "that master raises no alert for failed requests",
+    says: "Only for the service of a `covey_load_balancer`, which sets it from its own `error_alert`.",
   }),
   rebalance: flag({
     inPlace: true,
@@ -389,6 +383,23 @@ export function authorityOf({
   servesDomains,
 }: Pick<ServiceSpec, "certificate" | "servesDomains">): AuthorityTerms | undefined {
   return certificate ?? (servesDomains?.https ? servesDomains : undefined);
+}
+
+type Secrets = {
+  [K in keyof typeof serviceFields]: (typeof serviceFields)[K] extends { sensitive: true }
+    ? K
+    : never;
+}[keyof typeof serviceFields];
+
+const secrets = Object.entries(serviceFields).flatMap(([name, field]) =>
+  "sensitive" in field ? name : [],
+);
+
+/** Without the fields that are secrets. `provision` hides its own. */
+export function withoutSecrets<T extends Partial<ServiceSpec>>(spec: T): Omit<T, Secrets> {
+  if (!secrets.some((name) => name in spec)) return spec;
+  const open = Object.entries(spec).filter(([name]) => !secrets.includes(name));
+  return Object.fromEntries(open) as Omit<T, Secrets>;
 }
 
 /** Whether the service has something that a successor with another name could not share with it. */

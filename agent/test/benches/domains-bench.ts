@@ -1,5 +1,5 @@
 import { type DomainsCommands, domainsFramework } from "../../src/frameworks/domains/domains";
-import { routeNames } from "../../src/model/routes";
+import { balancerEnv } from "../../src/model/balancer/balancer";
 import type { ServiceSpec } from "../../src/model/service";
 import { Routes } from "../../src/node/routes/routes";
 import { MemoryHaproxy } from "../fakes/memory-haproxy";
@@ -45,7 +45,8 @@ export class DomainsBench {
 
   async addBalancer(changes: Partial<ServiceSpec> = {}): Promise<void> {
     await this.put("front", {
-      env: { [routeNames.variable]: "check" },
+      env: balancerEnv({}, { routeOptions: "check" }),
+      ports: [...ports, { name: "status", containerPort: 81, protocol: "tcp" }],
       servesDomains: { https: true },
       constraints: [{ attribute: "node", operator: "LIKE", value: "n3" }],
       ...changes,
@@ -56,8 +57,12 @@ export class DomainsBench {
     await this.bench.pass(2000);
   }
 
-  restartAgent(): void {
+  stopAgent(): void {
     this.routes?.stop();
+  }
+
+  restartAgent(): void {
+    this.stopAgent();
     this.routes = new Routes({
       clock: this.cluster.clock,
       log: silentLog,

@@ -569,6 +569,11 @@ export class FakeControl
     return this.deleteService(name).then(() => ({ users: [] }));
   }
 
+  async setMaintenance(name: string, isOn: boolean): Promise<ServiceView> {
+    await this.change(`maintenance ${name} ${isOn}`);
+    return { ...this.service(name), ...(isOn && { maintenance: true }) };
+  }
+
   why(service: string): WhyView {
     this.enter(`why ${service}`);
     return sampleWhy(service);

@@ -17,7 +17,11 @@ export class MemoryHaproxy implements BalancerLine {
   readonly open = new Set<BalancerStream>();
   /** Whether each is enabled, by `BACKEND/NAME`. */
   readonly servers = new Map<string, boolean>();
+  /** The maps of hosts and of paths. */
   readonly hosts = new Map<string, string>();
+  readonly settings = new Map<string, string>();
+  /** It has the configuration of 0.5.0, without the map of settings. */
+  isOld = false;
   /** Texts by file, and the domain of each file that is in the list. */
   readonly stored = new Map<string, string>();
   private readonly listed = new Map<string, string>();
@@ -29,7 +33,7 @@ export class MemoryHaproxy implements BalancerLine {
     const all = enabled.map((key) => key.split("/"));
     return backend === undefined
       ? undefined
-      : all.flatMap(([own, name = ""]) => (own === backend ? name : []));
+      : all.flatMap(([own, name = ""]) => (own === backend && !name.endsWith(":none") ? name : []));
   }
 
   certificatesOf(domain: string): (string | undefined)[] {
@@ -45,7 +49,8 @@ export class MemoryHaproxy implements BalancerLine {
     for (const [keyword, name = ""] of rows(routeNames.backends))
       if (keyword === "backend") backend = name;
       else if (keyword === "server") this.servers.set(`${backend}/${name}`, true);
-    for (const [domain = "", to] of rows(routeNames.hosts)) if (to) this.hosts.set(domain, to);
+    for (const file of [routeNames.hosts, routeNames.paths, routeNames.settings])
+      for (const [key = "", value] of rows(file)) if (value) this.mapOf(file).set(key, value);
     for (const [file = "", domain] of rows(routeNames.certificates)) {
       if (!domain) continue;
       this.stored.set(file, files[file.slice(routeNames.folder.length + 1)] ?? "");
@@ -61,6 +66,10 @@ export class MemoryHaproxy implements BalancerLine {
 
   streams(): Promise<BalancerStream[]> {
     return Promise.resolve([...this.open]);
+  }
+
+  private mapOf(file: string): Map<string, string> {
+    return file.endsWith(routeNames.settings) ? this.settings : this.hosts;
   }
 
   private answer(command: string): string {
@@ -81,7 +90,11 @@ export class MemoryHaproxy implements BalancerLine {
         const [backend, name] = key.split("/");
         return `1 ${backend} 1 ${name} 10.0.0.1 2 ${isEnabled ? 0 : 1} 1`;
       }).join("\n"),
-    "show map": () => Array.from(this.hosts, (pair) => `0x7f ${pair.join(" ")}`).join("\n"),
+    "show map": ([file = ""]) =>
+      [...this.mapOf(file)]
+        .filter(([key]) => key.includes("/") !== file.endsWith(routeNames.hosts))
+        .map((pair) => `0x7f ${pair.join(" ")}`)
+        .join("\n"),
     "show ssl crt-list": () => Array.from(this.listed, (pair) => pair.join(" ")).join("\n"),
     "add server": ([key = ""]) =>
       this.servers.has(key) ? "Already exists" : done(this.servers.set(key, false), "registered"),
@@ -95,11 +108,13 @@ export class MemoryHaproxy implements BalancerLine {
         ? "Server still has connections attached to it"
         : done(this.servers.delete(key), "Server deleted."),
     // HAProxy uses the first entry if a map has the same key twice.
-    "add map": ([, key = "", value = ""]) =>
-      done(this.hosts.set(key, this.hosts.get(key) ?? value)),
+    "add map": ([file = "", key = "", value = ""]) =>
+      this.isOld && !file.endsWith(routeNames.hosts)
+        ? "Unknown map identifier"
+        : done(this.mapOf(file).set(key, this.mapOf(file).get(key) ?? value)),
     "set map": ([, key = "", value = ""]) =>
       this.hosts.has(key) ? done(this.hosts.set(key, value)) : "entry not found",
-    "del map": ([, key = ""]) => done(this.hosts.delete(key)),
+    "del map": ([file = "", key = ""]) => done(this.mapOf(file).delete(key)),
     "new ssl cert": () => "",
     "set ssl cert": ([file = ""], pem) =>
       this.refuses.test(pem)

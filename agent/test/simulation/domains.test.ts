@@ -75,7 +75,8 @@ it.each(seeds)("no app gets another's requests, and none loses its own (seed %d)
   ]);
   expect(served.sort()).toEqual(routes.sort());
   expect(haproxy.stored.size).toBe(routes.length);
+  // A service without instances has one server that stands for it.
   expect(haproxy.servers.size).toBe(
-    [...wanted.values()].reduce((sum, one) => sum + one.instances, 0),
+    [...wanted.values()].reduce((sum, one) => sum + Math.max(1, one.instances), 0),
   );
 });

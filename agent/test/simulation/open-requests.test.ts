@@ -1,6 +1,6 @@
 /** An instance stops under requests, while load balancers, their agents and the master fail. */
 import type { Member, MemberStatus } from "../../src/model/mesh/member";
-import { balancerAttributesVariable } from "../../src/model/node/firewall";
+import { balancerEnv } from "../../src/model/balancer/balancer";
 import type { OpenRequests, StopAnswer } from "../../src/model/open-requests";
 import { streamNiceness } from "../../src/model/requests";
 import { BalancerRequests } from "../../src/node/routes/open-requests";
@@ -30,7 +30,7 @@ class Front {
     () =>
       (["new", "old"] as const).map((id) => ({
         spec: benchTask(id, {
-          env: { [balancerAttributesVariable]: JSON.stringify({ server_timeout_ms: timeoutMs }) },
+          env: balancerEnv({ server_timeout_ms: timeoutMs }),
         }),
         status: taskStatus(id, this.name, id === "new" ? "TASK_RUNNING" : "TASK_KILLING"),
       })),

@@ -13,6 +13,7 @@ import type { Machine } from "./cluster-machine";
 import type { Life } from "./cluster-process";
 import type { ClusterOptions, ClusterWorld } from "./cluster-world";
 import { mounting, VolumeCluster } from "./volume-cluster";
+import { balancerEnv } from "../../src/model/balancer/balancer";
 
 export const downAfterMs = 60_000;
 
@@ -22,7 +23,7 @@ const port = (name: string) =>
 /** The load balancer also serves the reports that are read by HTTP. */
 const front = serviceSpec("front", {
   instances: 2,
-  env: { [balancerStatus.tokenVariable]: "token" },
+  env: balancerEnv({}, { statusToken: "token" }),
   ports: [port("http"), port(balancerStatus.port)],
 });
 const bus = serviceSpec("bus", { loadCommand: { command: ["backlog"], timeoutMs: 5000 } });

@@ -56,6 +56,8 @@ export const defaultNodeTiming: NodeTiming = {
 
 /** The provider's settings and shared objects, which every resource gets. */
 export interface ProviderData {
+  /** The service of each domain and path in the program. A name may not be known yet. */
+  readonly domains?: Readonly<Record<string, unknown>>;
   /** COVEY_REBUILD is set: nodes build their images anew. */
   readonly rebuilds?: boolean;
   /**

@@ -57,6 +57,30 @@ it("is refused to a second service of the same plan", async () => {
   );
 });
 
+it("may be shared by paths, but a redirect takes all of a host", async () => {
+  const terraform = stackOf("shop");
+  const api = { ...web, name: "api", path: "/api" };
+  expect([await refusalOf(terraform, web), await refusalOf(terraform, api)]).toEqual(["", ""]);
+  expect(await refusalOf(terraform, { ...api, name: "v2", path: "/api/" })).toContain(
+    "'api' and 'v2'",
+  );
+  const blog = { ...web, name: "blog", domains: ["blog.example.org"], redirect_from: [domain] };
+  expect(await refusalOf(terraform, blog)).toContain("'web' and 'blog'");
+});
+
+it.each([
+  [{ users: { team: "hunter2\n" } }, "no line end"],
+  [{ users: {} }, "users"],
+  [{ response_headers: { "Content-Length": "1" } }, "frames the answer"],
+  [{ response_headers: { a: "b\r\nc: d" } }, "one line"],
+  [{ unavailable_page: "é".repeat(6001) }, "12000 bytes"],
+  [{ domains: null, redirect_from: [domain] }, "add 'domains'"],
+])("has no such setting as %j", async (more, rule) => {
+  const problems = JSON.stringify(await stackOf("shop").validate({ ...web, ...more }));
+  expect(problems).toContain(rule);
+  expect(problems).not.toContain("hunter2");
+});
+
 it("is refused without a port", async () => {
   const problems = await stackOf("shop").validate({ ...web, ports: null, health: null });
   expect(JSON.stringify(problems)).toContain("set 'port'");
@@ -137,6 +161,25 @@ describe("a domain that a deploy moves to a new service", () => {
     const outcomes = await Promise.all([terraform.destroy(old), terraform.destroy(failed)]);
     expect([...outcomes.map(({ error }) => error), cluster.services.size]).toEqual(["", "", 0]);
   });
+
+  it.each([
+    [{ [domain]: "store" }, true],
+    [{ [domain]: "web" }, false],
+    [{ [`${domain}/api`]: "api" }, false],
+  ])(
+    "with the program's domains %j, keeps it for one that is yet to come: %s",
+    async (domains, stays) => {
+      const old = await stackOf("shop").apply(web);
+      const terraform = new Driver("covey_service", {
+        accessKey: web["cluster"] as string,
+        domains,
+      });
+      expect([(await terraform.destroy(old)).error, cluster.services.has("web")]).toEqual([
+        "",
+        stays,
+      ]);
+    },
+  );
 
   it("keeps it if the new one fails", async () => {
     const { removed } = await moving({ phase: "failing", failures: 3 });

@@ -155,14 +155,14 @@ export class FakeCluster {
     if (path === "/v1/tasks") return [200, this.#tasks(asked)];
     const name = /^\/v1\/services\/([^/]+)/.exec(path)?.[1] ?? "";
     if (path.endsWith("/why")) return [200, { service: name, ...this.why }];
-    if (path.endsWith("/retire")) return this.#retire(name);
+    if (path.endsWith("/retire")) return this.#retire(name, body);
     if (path === "/v1/services")
       return [200, [...this.services.keys()].map((one) => this.#view(one))];
     return this.#service(asked.method, name, body);
   }
 
-  #retire(name: string): [number, unknown] {
-    const users = this.users.get(name) ?? [];
+  #retire(name: string, body: string): [number, unknown] {
+    const users = body.includes('"hasHeir":true') ? ["visitors"] : (this.users.get(name) ?? []);
     if (users.length > 0) this.retired.add(name);
     const [status, problem] = this.#service(users.length > 0 ? "GET" : "DELETE", name, "");
     return status === 404 ? [status, problem] : [200, { users }];

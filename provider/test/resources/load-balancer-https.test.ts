@@ -50,8 +50,10 @@ test("a listener on loopback keeps both of its ports there, and tells the firewa
   ];
   const wanted = { ...config, address: "any", listeners, https: { certificates: [own] } };
   const made = await terraform.apply(wanted);
-  const binds = JSON.stringify(made.state?.["haproxy_config"]).match(/(?<=bind )[\d.*]+:\d+/g);
-  expect(binds).toEqual(["127.0.0.1:443", "127.0.0.1:80", "*:81"]);
+  const binds = JSON.stringify(made.state?.["haproxy_config"]).match(
+    /(?<=bind )[\d.*]+:\d+(,\S+)?/g,
+  );
+  expect(binds).toEqual(["127.0.0.1:443", "127.0.0.1:80", "*:81,[::]:81", "*:81"]);
   expect(cluster.puts[0]).toMatchObject({ sharedPorts: [81, 443, 80] });
   expect(JSON.stringify(cluster.puts[0])).toMatch(/loopback_ports\W+443,80\]/);
   expect(await terraform.isSettled(wanted, await terraform.read(made))).toBe(true);

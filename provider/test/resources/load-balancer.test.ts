@@ -1,8 +1,5 @@
-import {
-  errorAlertOf,
-  reportsVariable,
-  requestTimeoutMsOf,
-} from "../../../agent/src/model/requests";
+import { errorAlertOf } from "../../../agent/src/model/balancer/balancer";
+import { balancerOf, containerParts, serviceInputFields } from "@covey/agent/contract";
 import { UNKNOWN } from "../../src/plugin";
 import { accessKey, clusterName, Driver } from "./driver";
 import type { Model } from "./driver";
@@ -211,11 +208,19 @@ test.each([
 ])("with %j it counts requests: %s, and alerts by %j", async (more, counts, alert) => {
   const said = { ...config, ...more };
   const made = await terraform.apply(said);
-  const variables = env(cluster.puts[0]);
-  expect(reportsVariable in variables).toBe(counts);
-  expect(errorAlertOf(variables)).toEqual(alert);
-  expect(requestTimeoutMsOf(variables)).toBe(60_000);
+  const spec = { ...cluster.puts[0], env: env(cluster.puts[0]) };
+  expect(balancerOf(spec)?.reportsSocket !== undefined).toBe(counts);
+  expect(errorAlertOf(spec)).toEqual(alert);
+  expect(balancerOf(spec)?.settings.serverTimeoutMs).toBe(60_000);
   expect(await terraform.isSettled(said, await terraform.read(made))).toBe(true);
+});
+
+test("another threshold of the alert changes nothing that a container has", async () => {
+  const made = await terraform.apply({ ...config, error_alert: { percent: 2 } });
+  await terraform.apply({ ...config, error_alert: { percent: 5 } }, made);
+  const [before, after] = cluster.puts.map((put) => containerParts(serviceInputFields, put));
+  expect(cluster.puts[1]).toMatchObject({ errorAlert: { percent: 5 } });
+  expect(after).toEqual(before);
 });
 
 const listener = (rule: Model): Model => ({

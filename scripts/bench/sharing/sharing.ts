@@ -14,6 +14,7 @@ import type { Figure } from "../figure";
 import { newTerm } from "../term-world";
 import { type Container, SimulatedNodes } from "./nodes";
 import { Batch, Elastic, Web } from "./tenants";
+import { balancerEnv } from "../../../agent/src/model/balancer/balancer";
 
 const seconds = 3600;
 const owners = ["web", "small", "large", "rigid"];
@@ -55,7 +56,7 @@ function servicesOf(isShared: boolean): Record<string, ServiceSpec> {
     front: serviceSpec("front", {
       ...taskOf("web", 1, isShared),
       ports,
-      env: { [balancerStatus.tokenVariable]: "token" },
+      env: balancerEnv({}, { statusToken: "token" }),
     }),
     web: serviceSpec("web", {
       ...taskOf("web", 1, isShared),

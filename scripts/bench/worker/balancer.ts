@@ -1,9 +1,6 @@
-import type { ServiceInput } from "../../../agent/src/contract/index";
+import { balancerFields, type ServiceInput } from "../../../agent/src/contract/index";
 import { asService } from "../../../provider/src/resources/load-balancer/as-service";
-import {
-  noListenerOptions,
-  noOptions,
-} from "../../../provider/src/resources/load-balancer/kept-attributes";
+import { modelOf } from "../../../provider/src/resources/defined/convert";
 import type { LoadBalancerModel } from "../../../provider/src/resources/load-balancer/schema";
 import { serviceInput } from "../../../provider/src/resources/service/service-input";
 import { haproxyImage } from "../../paths";
@@ -11,7 +8,8 @@ import { haproxyImage } from "../../paths";
 /** A load balancer in front of the service `web`, with the defaults of `covey_load_balancer`. */
 export function balancerService(port: number, more: Partial<LoadBalancerModel> = {}): ServiceInput {
   const model: LoadBalancerModel = {
-    ...noOptions,
+    ...modelOf(balancerFields, { listeners: [{ port, service: "web" }] }, null),
+    error_alert: null,
     id: null,
     name: "front",
     cluster: "",
@@ -21,28 +19,7 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
     shared_with: null,
     cpus: 0.5,
     memory_mib: 128,
-    address: "node",
-    check: true,
     https: null,
-    listeners: [
-      {
-        port,
-        mode: "http",
-        service: "web",
-        rules: null,
-        balance: "roundrobin",
-        sticky: false,
-        ...noListenerOptions,
-      },
-    ],
-    max_servers: 32,
-    max_connections: 2000,
-    drain_ms: 30_000,
-    connect_timeout_ms: 3500,
-    client_timeout_ms: 60_000,
-    server_timeout_ms: 60_000,
-    keep_alive_timeout_ms: 10_000,
-    stats: null,
     stats_password: null,
     constraints: null,
     timeouts: null,

@@ -1,6 +1,7 @@
 /** Hears a load balancer's request log through a command in its container, as `line.ts` does. */
 import * as z from "zod";
-import { boundsMs, recent, reportsVariable, type RequestReport } from "../../model/requests";
+import { balancerVariables } from "../../model/balancer/balancer";
+import { boundsMs, recent, type RequestReport } from "../../model/requests";
 import type { FollowReports } from "../../ports/balancer";
 import type { TaskExec } from "../../ports/task-exec";
 import scripts from "./generated.json";
@@ -9,7 +10,7 @@ const lineBytesMost = 64 * 1024;
 
 export function balancerReports(exec: TaskExec): FollowReports {
   return async function* (taskId, signal) {
-    const command = ["sh", "-c", scripts.reports, "reports", reportsVariable];
+    const command = ["sh", "-c", scripts.reports, "reports", balancerVariables.reportsSocket];
     const { output } = await exec.start(taskId, { command, tty: false, stdin: true }, signal);
     const schema = reportSchema();
     let [begun, complaint] = ["", ""];

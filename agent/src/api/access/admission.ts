@@ -17,6 +17,7 @@ import { type Admission, ControlError } from "../../ports/control";
 import type { Declarations } from "../../ports/control/operators";
 import type { Access } from "./access";
 import { isOwnRecipe } from "./own-recipe";
+import { hostsOf } from "../../model/site";
 
 export function admissionOf(access: Access, declarations: () => Declarations): Admission {
   return {
@@ -94,7 +95,7 @@ function demandExit(access: Access, { kind, spec }: Declared, exit: string | und
 }
 
 function refuseOtherDomains(access: Access, limits: Limits, { kind, spec }: Declared): void {
-  const domains = (kind === "service" && spec.domains) || [];
+  const domains = kind === "service" ? hostsOf(spec) : [];
   const other = domains.find((domain) => !hasDomain(limits.domains, domain));
   if (other !== undefined)
     throw forbidden(

@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { serviceSpec } from "../../../test/samples/specs";
 import { acmeAuthority } from "../../adapters/acme/acme";
-import { balancerAttributesVariable } from "../../model/node/firewall";
+import { balancerEnv } from "../../model/balancer/balancer";
 import { broughtProblems } from "./brought";
 
 it("warns 14 days before the first of a load balancer's own certificates expires", async () => {
@@ -13,7 +13,7 @@ it("warns 14 days before the first of a load balancer's own certificates expires
     digest: "",
   }));
   const spec = serviceSpec("front", {
-    env: { [balancerAttributesVariable]: "{}" },
+    env: balancerEnv(),
     provision: { secrets },
   });
   const endMs = Date.parse(new X509Certificate(cert).validTo);

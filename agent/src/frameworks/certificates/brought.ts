@@ -1,6 +1,6 @@
 /** Certificates that users give to a load balancer. Nothing renews them. */
 import { formatTime, type RaisedProblem } from "../../contract/index";
-import { balancerAttributesVariable } from "../../model/node/firewall";
+import { balancerOf } from "../../model/balancer/balancer";
 import type { ServiceSpec } from "../../model/service";
 import type { Authority } from "../../ports/authority";
 
@@ -11,6 +11,8 @@ const secretName = /^certificate-\d+\.pem$/;
 const expiries = new WeakMap<ServiceSpec, number>();
 
 const hostNames = new WeakMap<ServiceSpec, ReadonlySet<string>>();
+
+const expiriesByName = new WeakMap<ServiceSpec, ReadonlyMap<string, number | undefined>>();
 
 function broughtBy({ provision }: ServiceSpec): string[] {
   return (
@@ -36,7 +38,7 @@ export function broughtProblems(
   authority: Pick<Authority, "expiryOf">,
   wallMs: number,
 ): RaisedProblem[] {
-  if (spec.env[balancerAttributesVariable] === undefined) return [];
+  if (!balancerOf(spec)) return [];
   const endMs =
     expiries.get(spec) ??
     Math.min(...broughtBy(spec).map((pem) => authority.expiryOf(pem) ?? Infinity));
@@ -46,4 +48,22 @@ export function broughtProblems(
   const message = `a certificate in its 'https.certificates' ${hasExpired ? "has expired" : "expires"} at ${formatTime(endMs)}: deploy a new one`;
   const severity = hasExpired ? "error" : "warning";
   return [{ kind: "service", name: spec.name, cause: "own-certificate", severity, message }];
+}
+
+/** When the load balancer's own certificate for the domain expires. undefined: it has none. */
+export function broughtUntilMs(
+  balancer: ServiceSpec,
+  domain: string,
+  authority: Pick<Authority, "namesOf" | "expiryOf">,
+): number | undefined {
+  if (!isBrought(balancer, domain, authority)) return undefined;
+  const known =
+    expiriesByName.get(balancer) ??
+    new Map(
+      broughtBy(balancer).flatMap((pem) =>
+        authority.namesOf(pem).map((name) => [name, authority.expiryOf(pem)] as const),
+      ),
+    );
+  expiriesByName.set(balancer, known);
+  return known.get(domain) ?? known.get(domain.replace(/^[^.]+/, "*"));
 }

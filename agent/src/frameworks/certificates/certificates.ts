@@ -3,6 +3,7 @@ import type { DesiredState } from "../../model/desired-state";
 import { Semaphore } from "../../model/semaphore";
 import { authorityOf, type ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
+import { hostsOf } from "../../model/site";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { RetryLoop } from "../kit/retry-loop";
@@ -149,7 +150,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
 
   view(spec: ServiceSpec): CertificateView | undefined {
     const { certificate } = spec;
-    if (!certificate) return this.ofDomains.viewOf(spec.domains ?? []);
+    if (!certificate) return this.ofDomains.viewOf(hostsOf(spec));
     const { domains } = certificate;
     const found = this.certificates.get(certificateKey(directoryOf(certificate), domains));
     const needs = found?.issued && this.equipmentFor(spec);

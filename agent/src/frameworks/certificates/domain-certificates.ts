@@ -1,7 +1,8 @@
 import type { CertificateView } from "../../contract/index";
 import type { ServiceSpec } from "../../model/service";
+import { hostsOf } from "../../model/site";
 import type { Authority } from "../../ports/authority";
-import { isBrought } from "./brought";
+import { broughtUntilMs, isBrought } from "./brought";
 import type { Certificate } from "./certificate";
 import { secretOf } from "./own-secrets";
 import { type Asked, certificateKey, directoryOf } from "./wishes";
@@ -24,13 +25,13 @@ export class DomainCertificates {
   private domains: readonly string[] = [];
 
   constructor(
-    private readonly authority: Pick<Authority, "namesOf">,
+    private readonly authority: Pick<Authority, "namesOf" | "expiryOf">,
     private readonly stock: Stock,
   ) {}
 
   take(services: readonly ServiceSpec[]): void {
     this.balancers = services.filter(({ servesDomains }) => servesDomains?.https);
-    this.domains = [...new Set(services.flatMap(({ domains = [] }) => domains))];
+    this.domains = [...new Set(services.flatMap(hostsOf))];
   }
 
   asked(): Asked[] {
@@ -78,9 +79,13 @@ export class DomainCertificates {
     return { notAfterMs, problem };
   }
 
+  broughtUntilMs(balancer: ServiceSpec, domain: string): number | undefined {
+    return broughtUntilMs(balancer, domain, this.authority);
+  }
+
   /** Only the failing ones if there are any, because authorities limit how often they renew. */
-  toRenew({ domains = [] }: ServiceSpec): Certificate[] {
-    const asked = domains.flatMap((domain) => this.askedFor(domain));
+  toRenew(spec: ServiceSpec): Certificate[] {
+    const asked = hostsOf(spec).flatMap((domain) => this.askedFor(domain));
     const all = asked.flatMap((one) => this.find(one) ?? []);
     const failing = all.filter((one) => one.view().problem !== undefined);
     return failing.length > 0 ? failing : all;

@@ -1,4 +1,6 @@
+import { type Claim, claimsOf, placeOf } from "../../contract/domain";
 import type { OwnersView } from "../../contract/owner";
+import { fitsAny } from "../../model/access/scopes";
 import { domainsMost } from "../../model/routes";
 import { Semaphore } from "../../model/semaphore";
 import type { ServiceSpec } from "../../model/service";
@@ -9,6 +11,7 @@ import { holdersOf } from "./tables";
 /**
  * Refuses a domain that another owner has. A plan refuses it earlier, but cannot see a deploy that
  * runs at the same time. Two services of one stack may have it, so that a deploy can move it.
+ * A path below the domain of another stack needs that stack's consent.
  */
 export class Claims {
   private readonly turns = new Semaphore(1);
@@ -20,7 +23,7 @@ export class Claims {
 
   /** Calls `store` unless a domain is refused. Throws ControlError. */
   claim<T>(spec: ServiceSpec, store: () => Promise<T>): Promise<T> {
-    if (this.newDomainsOf(spec).length === 0) return store();
+    if (this.newClaimsOf(spec).length === 0) return store();
     return this.turns.run(async () => {
       this.refuseTooMany(spec);
       await this.refuseTaken(spec);
@@ -28,16 +31,21 @@ export class Claims {
     });
   }
 
-  private newDomainsOf({ name, domains = [] }: ServiceSpec): string[] {
-    const stored = this.host.desired().services[name];
+  private newClaimsOf(spec: ServiceSpec): Claim[] {
+    const stored = this.host.desired().services[spec.name];
     // Another service may have taken the domains of a retired one.
-    const had = stored?.retired ? [] : (stored?.domains ?? []);
-    return domains.filter((domain) => !had.includes(domain));
+    const had = new Set(!stored || stored.retired ? [] : claimsOf(stored).map(placeOf));
+    return spec.domains ? claimsOf(spec).filter((claim) => !had.has(placeOf(claim))) : [];
   }
 
   private refuseTooMany(spec: ServiceSpec): void {
     const all = Object.values({ ...this.host.desired().services, [spec.name]: spec });
-    const { size } = new Set(all.flatMap(({ domains = [] }) => domains));
+    const { size } = new Set(
+      all
+        .filter(({ domains }) => domains)
+        .flatMap(claimsOf)
+        .map(placeOf),
+    );
     if (size > domainsMost)
       throw new ControlError(
         "conflict",
@@ -46,19 +54,36 @@ export class Claims {
   }
 
   private async refuseTaken(spec: ServiceSpec): Promise<void> {
-    const holders = holdersOf(Object.values(this.host.desired().services));
-    const taken = this.newDomainsOf(spec).flatMap((domain) =>
-      (holders.get(domain) ?? []).map((holder) => ({ domain, holder })),
-    );
-    if (taken.length === 0) return;
+    const { services } = this.host.desired();
+    const holders = holdersOf(Object.values(services).filter(({ name }) => name !== spec.name));
+    const shared = this.newClaimsOf(spec).filter(({ domain }) => holders.has(domain));
+    if (shared.length === 0) return;
     const owners = await this.owners();
     const stackOf = (service: string): string | undefined => owners[`service/${service}`]?.stack;
     const own = stackOf(spec.name);
-    const foreign = taken.find(({ holder }) => own === undefined || stackOf(holder) !== own);
-    if (foreign)
-      throw new ControlError(
-        "conflict",
-        `domain ${foreign.domain} belongs to service '${foreign.holder}', and a domain leads to one service: give '${spec.name}' another domain, or first deploy '${foreign.holder}' without it`,
-      );
+    const names = [spec.scope, own].filter((name) => name !== undefined);
+    for (const claim of shared) {
+      const { service, path } = nearestTo(claim, holders.get(claim.domain) ?? []);
+      if (own !== undefined && stackOf(service) === own) continue;
+      const has = `domain ${claim.domain}${path ?? ""} belongs to service '${service}'`;
+      if (path === claim.path)
+        throw new ControlError(
+          "conflict",
+          `${has}, and a domain leads to one service: give '${spec.name}' another domain, or first deploy '${service}' without it`,
+        );
+      const consent = services[service]?.sharedWith ?? [];
+      if (![...names, "*"].some((name) => fitsAny(consent, name)))
+        throw new ControlError(
+          "conflict",
+          `${has} of another stack, so '${spec.name}' needs its consent for ${placeOf(claim)}: first deploy '${service}' with sharedWith: ["${names[0] ?? "*"}"]`,
+        );
+    }
   }
+}
+
+/** The holder that gets the claim's requests so far, or else the one with the shortest path. */
+function nearestTo(claim: Claim, holders: readonly Claim[]): Claim {
+  const sorted = holders.toSorted((a, b) => placeOf(a).length - placeOf(b).length);
+  const above = sorted.findLast((one) => `${placeOf(claim)}/`.startsWith(`${placeOf(one)}/`));
+  return above ?? sorted[0] ?? claim;
 }

@@ -1,7 +1,6 @@
 import { DomainsBench } from "../../../test/benches/domains-bench";
 import { serviceSpec } from "../../../test/samples/specs";
-import { balancerAttributesVariable } from "../../model/node/firewall";
-import { domainsMost, routeNames } from "../../model/routes";
+import { domainsMost } from "../../model/routes";
 import { serviceProblems } from "../services/views/problems";
 import { ownersFramework } from "../owners/owners";
 
@@ -39,8 +38,7 @@ describe("an instance that stops", () => {
 
   beforeEach(async () => {
     await site.put("shop", { domains: [shop], instances: 1, exclusive: true });
-    const env = { [routeNames.variable]: "check", [balancerAttributesVariable]: "{}" };
-    await site.addBalancer({ instances: 1, env });
+    await site.addBalancer({ instances: 1 });
   });
 
   it("hears of the load balancers' nodes, also from a new master and after their removal", async () => {

@@ -1,5 +1,12 @@
 /** The master's part of services' domains: it tells the nodes of load balancers what to serve. */
-import { type Claim, claimsOf, type DomainView, type RoutesView } from "../../contract/domain";
+import {
+  type Claim,
+  claimsOf,
+  clashes,
+  placeOf,
+  type DomainView,
+  type RoutesView,
+} from "../../contract/domain";
 import type { CertificateView, RaisedProblem } from "../../contract/index";
 import type { OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
@@ -7,9 +14,9 @@ import { api } from "../../contract/routes";
 import { fingerprint } from "../../model/fingerprint";
 import type { StopAnswer, StopQuestion } from "../../model/open-requests";
 import { everyRole } from "../../model/principal";
-import { isBalancer } from "../../model/requests";
+import { balancerOf } from "../../model/balancer/balancer";
 import type { RouteAnswer, RouteQuestion, RouteTable } from "../../model/routes";
-import { routeWaitMs } from "../../model/routes";
+import { hostsIn, routeWaitMs } from "../../model/routes";
 import type { ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
@@ -18,6 +25,8 @@ import { withinMs } from "../../ports/clock";
 import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { Claims } from "./claims";
+import { type NodeReport, NodeReports } from "./node-reports";
+import { Successions } from "./successions";
 import { holdersOf, routesOf } from "./tables";
 
 /** Changes that come within this time reach the nodes together. */
@@ -69,6 +78,8 @@ interface Others {
     knows(balancer: ServiceSpec): boolean;
     servedBy(balancer: ServiceSpec, domain: string): { value: string; digest: string } | undefined;
     viewOf(domains: readonly string[]): CertificateView | undefined;
+    /** When the certificate expires that the user has brought for the domain. */
+    broughtUntilMs(balancer: ServiceSpec, domain: string): number | undefined;
     ownOf(balancer: ServiceSpec, domain: string): Pick<DomainView, "notAfterMs" | "problem">;
   };
   readonly owners: () => Promise<OwnersView>;
@@ -83,7 +94,7 @@ interface Offer {
 interface Known {
   /** By load balancer. */
   readonly offers: ReadonlyMap<string, Offer>;
-  readonly holders: ReadonlyMap<string, readonly string[]>;
+  readonly holders: ReadonlyMap<string, readonly Claim[]>;
 }
 
 export class DomainsFramework implements Framework<DomainsCommands> {
@@ -94,10 +105,10 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     problems: () => this.problems(),
   };
   readonly claims: Claims;
+  readonly successions: Successions;
   /** undefined: something has changed since it was worked out. */
   private known: Known | undefined;
-  /** The last question about each load balancer, by `BALANCER NODE`. */
-  private readonly reports = new Map<string, Omit<RouteQuestion, "certificates">>();
+  private readonly reports: NodeReports;
   /** The tasks of load balancers, also those that were replaced or removed and still have requests. */
   private readonly balancerTasks = new Set<string>();
   private readonly waiting = new Set<() => void>();
@@ -108,6 +119,9 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     private readonly others: Others,
   ) {
     this.claims = new Claims(host, others.owners);
+    this.reports = new NodeReports(host);
+    const serversOf = (name: string): readonly string[] => others.services.serversOf(name);
+    this.successions = new Successions(host, serversOf, () => this.changed());
   }
 
   desired(): SchedulerCall[] {
@@ -115,8 +129,9 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     return [];
   }
 
-  task({ id, labels, env }: TaskSpec): void {
-    if (isBalancer(env)) this.balancerTasks.add(id);
+  task(task: TaskSpec): void {
+    const { id, labels } = task;
+    if (balancerOf(task)) this.balancerTasks.add(id);
     if (this.host.desired().services[workloadOf(labels)]?.domains) this.changed();
   }
 
@@ -133,16 +148,31 @@ export class DomainsFramework implements Framework<DomainsCommands> {
   }
 
   /** undefined: the service has no domains. */
-  view({ name, domains = [] }: ServiceSpec): RoutesView | undefined {
-    if (domains.length === 0) return undefined;
-    const problem = domains.map((domain) => this.problemOf(name, domain)).find(Boolean);
-    const isServed = [...this.now().offers].every(([balancer, { digest }]) => {
-      const reports = this.reportsOf(balancer);
-      return (
-        reports.length > 0 && reports.every(({ said }) => said?.isServed && said.has === digest)
-      );
-    });
-    return { isServed: isServed && problem === undefined, ...(problem && { problem }) };
+  view(spec: ServiceSpec): RoutesView | undefined {
+    if (!spec.domains) return undefined;
+    const problem = claimsOf(spec)
+      .map((claim) => this.problemOf(claim))
+      .find(Boolean);
+    const balancers = [...this.now().offers.keys()];
+    const isServed = balancers.every((name) => this.isServedBy(name)) && problem === undefined;
+    const lag = balancers.map((name) => this.lagOf(name)).find(Boolean);
+    return { isServed, ...(problem && { problem }), ...(lag && { lag }) };
+  }
+
+  private isServedBy(balancer: string): boolean {
+    const { digest } = this.now().offers.get(balancer) ?? {};
+    const reports = this.reportsOf(balancer);
+    return reports.length > 0 && reports.every((said) => said?.isServed && said.has === digest);
+  }
+
+  private lagOf(balancer: string): string | undefined {
+    const { digest } = this.now().offers.get(balancer) ?? {};
+    const { node } =
+      this.reports.silent(balancer).find((one) => one.isOrphan && one.has !== digest) ?? {};
+    return (
+      node &&
+      `the agent of node '${node}' is silent, so its instance of '${balancer}' serves older routes: restart that agent, or switch the machine off`
+    );
   }
 
   private balancersFor({ service, servers }: StopQuestion): StopAnswer {
@@ -164,9 +194,11 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     const { certificates, ...report } = question;
     const { balancer, has } = report;
     // The answer has private keys.
-    if (!this.host.master?.tasksOn(node).some(({ labels }) => workloadOf(labels) === balancer))
+    const tasks = this.host.master?.tasksOn(node);
+    const task = tasks?.findLast(({ labels }) => workloadOf(labels) === balancer);
+    if (!task)
       throw new ControlError("conflict", `it knows no instance of '${balancer}' on '${node}'`);
-    this.reports.set(`${balancer} ${node}`, report);
+    this.reports.take({ ...report, node }, task);
     await this.newsFor(question);
     const offer = this.now().offers.get(balancer);
     if (!offer) throw new ControlError("not-found", `'${balancer}' serves no domains`);
@@ -196,40 +228,47 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     if (this.known) return this.known;
     const all = Object.values(this.host.desired().services);
     const routed = all.filter(({ domains }) => domains);
-    const routes = routesOf(routed, (name) => this.others.services.serversOf(name));
+    const ended = this.successions.ended();
+    const routes = routesOf([...routed, ...ended], (name) =>
+      ended.some((one) => one.name === name) ? [] : this.others.services.serversOf(name),
+    );
     const balancers = all.filter(({ servesDomains }) => servesDomains);
     const offers = new Map(balancers.map((one) => [one.name, this.offerFor(one, routes)]));
     return (this.known = { offers, holders: holdersOf(routed) });
   }
 
-  private offerFor(balancer: ServiceSpec, routes: RouteTable["routes"]): Offer {
+  private offerFor(balancer: ServiceSpec, routing: ReturnType<typeof routesOf>): Offer {
     const { host, others } = this;
-    const issued = routes
-      .flatMap(({ domains }) => domains)
-      .flatMap((domain) => {
-        const { value, digest } = others.certificates.servedBy(balancer, domain) ?? {};
-        return value ? { domain, pem: value, id: fingerprint([domain, digest]) } : [];
-      });
+    const issued = [...hostsIn(routing.routes)].flatMap((domain) => {
+      const { value, digest } = others.certificates.servedBy(balancer, domain) ?? {};
+      return value ? { domain, pem: value, id: fingerprint([domain, digest]) } : [];
+    });
     const isKnown = !host.recovering() && !host.unread() && others.certificates.knows(balancer);
     const certificates = Object.fromEntries(issued.map(({ domain, id }) => [domain, id]));
-    const table = { routes, certificates, isPartial: !isKnown };
+    const table = { ...routing, certificates, isPartial: !isKnown };
     const pems = new Map(issued.map(({ id, pem }) => [id, pem]));
     return { table, pems, digest: fingerprint(table) };
   }
 
-  private reportsOf(balancer: string) {
+  /** undefined stands for a node that has not asked yet. */
+  private reportsOf(balancer: string): (NodeReport | undefined)[] {
     const nodes = this.others.services.readyOn(balancer);
-    return nodes.map((node) => ({ node, said: this.reports.get(`${balancer} ${node}`) }));
+    return [
+      ...nodes.map((node) => this.reports.from(balancer, node)),
+      ...this.reports.silent(balancer),
+    ];
   }
 
-  private problemOf(service: string, domain: string): string | undefined {
+  private problemOf(claim: Claim): string | undefined {
     const { offers, holders } = this.now();
     if (offers.size === 0)
       return "no load balancer serves its domains: add 'cluster.addLoadBalancer(\"front\")' to the program";
-    const all = holders.get(domain) ?? [];
-    const other = all.includes(service) ? all.find((one) => one !== service) : undefined;
+    const all = holders.get(claim.domain) ?? [];
+    const isDeclared = all.some(({ service }) => service === claim.service);
+    const other = isDeclared ? all.find((one) => clashes(one, claim)) : undefined;
     return (
-      other && `service '${other}' has its domain ${domain} too: deploy one of the two without it`
+      other &&
+      `service '${other.service}' has its domain ${placeOf(claim)} too: deploy one of the two without it`
     );
   }
 
@@ -237,24 +276,68 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     const reason = this.host.unread();
     if (reason) throw reason;
     const declared = Object.values(this.host.desired().services).filter((one) => !one.retired);
-    const views = declared.flatMap((spec) => claimsOf(spec).map((one) => this.viewOf(one, spec)));
-    return views.sort((a, b) => (a.domain < b.domain ? -1 : 1));
+    const balancers = declared.filter(({ servesDomains }) => servesDomains);
+    const views = declared.flatMap((spec) => {
+      const routes = this.view(spec);
+      return claimsOf(spec).map((claim) =>
+        routes ? this.viewOf(claim, { spec, routes, balancers }) : this.ownViewOf(claim, spec),
+      );
+    });
+    return views.sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
   }
 
-  private viewOf(claim: Claim, spec: ServiceSpec): DomainView {
-    const { domain, service, leadsTo } = claim;
-    if (leadsTo) return { ...claim, ...this.others.certificates.ownOf(spec, domain) };
-    const { notAfterMs, problem } = this.others.certificates.viewOf([domain]) ?? {};
-    return { ...claim, notAfterMs, problem: this.problemOf(service, domain) ?? problem };
+  private viewOf(claim: Claim, { spec, routes, balancers }: Seen): DomainView {
+    const { certificates } = this.others;
+    const { notAfterMs, problem } = certificates.viewOf([claim.domain]) ?? {};
+    const brought = balancers.map((one) => certificates.broughtUntilMs(one, claim.domain));
+    return {
+      ...claim,
+      url: balancers[0] && urlOf(claim, balancers[0]),
+      isServed: routes.isServed,
+      ...(spec.maintenance && { isInMaintenance: true }),
+      notAfterMs: notAfterMs ?? brought.find(Boolean),
+      problem: this.problemOf(claim) ?? problem ?? routes.lag,
+    };
+  }
+
+  /** A host that the load balancer names itself. */
+  private ownViewOf(claim: Claim, balancer: ServiceSpec): DomainView {
+    const { certificates, services } = this.others;
+    const { notAfterMs, problem } = certificates.ownOf(balancer, claim.domain);
+    return {
+      ...claim,
+      url: urlOf(claim, balancer),
+      isServed: services.readyOn(balancer.name).length > 0,
+      notAfterMs: notAfterMs ?? certificates.broughtUntilMs(balancer, claim.domain),
+      problem,
+    };
   }
 
   /** Lists the problems of load balancers. Each service reports the problems of its own domains. */
   private problems(): RaisedProblem[] {
     return [...this.now().offers.keys()].flatMap((name) => {
-      const { node, said } = this.reportsOf(name).find((one) => one.said?.problem) ?? {};
-      if (!said) return [];
-      const message = `its instance on node '${node}' does not serve all domains: ${said.problem}`;
+      const said = this.reportsOf(name).find((one) => one?.problem);
+      const message =
+        this.lagOf(name) ??
+        (said && `its instance on node '${said.node}' does not serve all domains: ${said.problem}`);
+      if (message === undefined) return [];
       return { kind: "service", name, cause: "routes", severity: "error", message } as const;
     });
   }
+}
+
+interface Seen {
+  readonly spec: ServiceSpec;
+  readonly routes: RoutesView;
+  readonly balancers: readonly ServiceSpec[];
+}
+
+function urlOf({ domain, path = "/" }: Claim, balancer: ServiceSpec): string {
+  const { https, listeners = [] } = balancerOf(balancer)?.settings ?? {};
+  const isSecure = balancer.servesDomains?.https === true;
+  const port = isSecure
+    ? (https?.port ?? 443)
+    : (listeners.find(({ mode }) => mode === "http")?.port ?? 80);
+  const isUsual = port === (isSecure ? 443 : 80);
+  return `${isSecure ? "https" : "http"}://${domain}${isUsual ? "" : `:${port}`}${path}`;
 }

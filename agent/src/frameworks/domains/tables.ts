@@ -1,7 +1,9 @@
 /** Works out who gets the requests for each domain. */
+import { type Claim, claimsOf, placeOf } from "../../contract/domain";
 import { grouped } from "../../model/groups";
-import type { Route } from "../../model/routes";
+import { type Route, routeKey, type RouteTable } from "../../model/routes";
 import type { ServiceSpec } from "../../model/service";
+import { Settings } from "./settings";
 
 /**
  * The routes of these services. A domain that moves belongs to two of them for a while. It then
@@ -10,34 +12,35 @@ import type { ServiceSpec } from "../../model/service";
 export function routesOf(
   services: readonly ServiceSpec[],
   serversOf: (service: string) => readonly string[],
-): Route[] {
-  const rank = ({ servers, retired }: Candidate): number =>
-    (servers.length > 0 ? 0 : 2) + (retired ? 1 : 0);
+): Pick<RouteTable, "routes" | "settings"> {
+  const rank = ({ servers, spec }: Candidate): number =>
+    (servers.length > 0 ? 0 : 2) + (spec.retired ? 1 : 0);
   const candidates = services
-    .map(({ name, domains = [], retired }) => ({
-      name,
-      domains,
-      retired,
-      servers: serversOf(name),
-    }))
-    .sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
-  const taken = new Set<string>();
-  return candidates.flatMap(({ name: service, domains: wanted, servers }) => {
-    const domains = wanted.filter((domain) => !taken.has(domain) && taken.add(domain));
-    return domains.length > 0 ? { service, domains, servers: servers.toSorted() } : [];
+    .map((spec) => ({ spec, servers: serversOf(spec.name) }))
+    .sort((a, b) => rank(a) - rank(b) || (a.spec.name < b.spec.name ? -1 : 1));
+  const [taken, settings] = [new Set<string>(), new Settings()];
+  const routes = candidates.flatMap(({ spec, servers }): Route | [] => {
+    const won = claimsOf(spec).filter((one) => !taken.has(placeOf(one)) && taken.add(placeOf(one)));
+    if (won.length === 0) return [];
+    const from = won.filter(({ redirectsTo }) => redirectsTo).map(routeKey);
+    return {
+      service: spec.name,
+      domains: won.filter(({ redirectsTo }) => !redirectsTo).map(routeKey),
+      servers: servers.toSorted(),
+      settings: settings.of(spec),
+      redirect: from.length > 0 ? { from, settings: settings.ofRedirect(spec) } : undefined,
+    };
   });
+  return { routes, settings: settings.entries };
 }
 
 interface Candidate {
+  readonly spec: ServiceSpec;
   readonly servers: readonly string[];
-  readonly retired: boolean | undefined;
 }
 
-/** By domain: the names of the declared services that have it. */
-export function holdersOf(services: readonly ServiceSpec[]): Map<string, string[]> {
-  const claims = services.flatMap(({ name, domains = [], retired }) =>
-    retired ? [] : [...new Set(domains)].map((domain) => ({ domain, name })),
-  );
-  const byDomain = grouped(claims, ({ domain }) => domain);
-  return new Map([...byDomain].map(([domain, all]) => [domain, all.map(({ name }) => name)]));
+/** By domain: the claims of the declared services that have it, or a path below it. */
+export function holdersOf(services: readonly ServiceSpec[]): ReadonlyMap<string, readonly Claim[]> {
+  const declared = services.filter(({ retired, domains }) => domains && !retired);
+  return grouped(declared.flatMap(claimsOf), ({ domain }) => domain);
 }

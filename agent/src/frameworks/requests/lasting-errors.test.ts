@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
-import { recent, usualErrorAlert } from "../../model/requests";
+import { recent } from "../../model/requests";
 import { lastingErrors } from "./lasting-errors";
 
 type Stretch = readonly [slots: number, requests: number, errors: number];
 
 /** The stretches come oldest first, with the numbers of each of their slots. */
-function judged(stretches: readonly Stretch[], alert = usualErrorAlert) {
+function judged(stretches: readonly Stretch[], alert = { percent: 2, minErrors: 10 }) {
   const slots = stretches
     .flatMap(([length, requests, errors]) => Array.from({ length }, () => ({ requests, errors })))
     .reverse()

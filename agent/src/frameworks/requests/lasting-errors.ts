@@ -1,5 +1,6 @@
 /** Tells lasting errors from a burst, and from a few errors on an idle site. */
-import { type ErrorAlert, recent } from "../../model/requests";
+import type { ErrorAlert } from "../../model/balancer/balancer";
+import { recent } from "../../model/requests";
 import type { RecentCounts } from "../../ports/history";
 
 type Slots = Pick<RecentCounts, "requests" | "errors">;

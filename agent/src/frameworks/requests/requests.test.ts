@@ -1,7 +1,8 @@
 import { silentLog } from "../../../test/fakes/silent-log";
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
 import type { ServiceVersionView } from "../../contract/index";
-import { type FailedRequest, reportsVariable } from "../../model/requests";
+import { balancerEnv } from "../../model/balancer/balancer";
+import type { FailedRequest } from "../../model/requests";
 import { RecentRequests } from "../../node/history/requests/recent-requests";
 import { noticeOf } from "../alerts/message";
 import { problemOf } from "./problem";
@@ -40,10 +41,7 @@ class Site {
 
   elect(): RequestsFramework {
     const { clock } = this;
-    const env = () => ({
-      [reportsVariable]: "",
-      COVEY_LOAD_BALANCER: JSON.stringify(this.attributes),
-    });
+    const env = () => balancerEnv(this.attributes, { reportsSocket: "" });
     const desired = () =>
       ({ services: { front: { name: "front", env: env() }, web: { env: {} } } }) as never;
     const master = new RequestsFramework(

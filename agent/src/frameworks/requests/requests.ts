@@ -2,7 +2,8 @@
 import type { RaisedProblem, ServiceVersionView } from "../../contract/index";
 import { grouped } from "../../model/groups";
 import { serviceBehind } from "../../model/leads-to";
-import { addedLists, type ErrorAlert, errorAlertOf, recent } from "../../model/requests";
+import { type ErrorAlert, errorAlertOf } from "../../model/balancer/balancer";
+import { addedLists, recent } from "../../model/requests";
 import { servicesRole } from "../../model/sharing/role";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { withinMs } from "../../ports/clock";
@@ -80,9 +81,9 @@ export class RequestsFramework implements Framework<RequestsCommands> {
   private async look(): Promise<void> {
     const { services } = this.host.desired();
     const alerts = new Map<string, ErrorAlert>();
-    for (const { name, env } of Object.values(services)) {
-      const alert = errorAlertOf(env);
-      if (alert) alerts.set(name, alert);
+    for (const spec of Object.values(services)) {
+      const alert = errorAlertOf(spec);
+      if (alert) alerts.set(spec.name, alert);
     }
     if (alerts.size === 0) {
       this.standing.clear();

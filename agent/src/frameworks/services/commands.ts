@@ -1,6 +1,7 @@
 import {
   digestedText,
   type DryRunView,
+  retireSchema,
   rollbackSchema,
   serviceSchema,
   type ServiceVersionView,
@@ -52,7 +53,9 @@ export interface ServicesCommands {
   /** Resolves when the service is no longer wanted. Its tasks are then being killed. */
   deleteService(name: string): Promise<void>;
   /** Deletes the service once nothing leads to it. `users` lists what does; empty: it is deleted. */
-  retireService(name: string): Promise<{ readonly users: readonly string[] }>;
+  retireService(name: string, hasHeir?: boolean): Promise<{ readonly users: readonly string[] }>;
+  /** Switches the service's domains to its `unavailablePage`, or back. */
+  setMaintenance(name: string, isOn: boolean): Promise<ServiceView>;
   why(name: string): WhyView;
   /** One for each service. Throws `recovering` after a change of master. */
   rollouts(): Rollout[];
@@ -145,6 +148,12 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     doing: (name) => `end service '${name}'`,
     done: (name) => deed("removed", name),
   },
+  setMaintenance: {
+    right: "launch",
+    about: byName,
+    doing: (name) => `switch the maintenance of service '${name}'`,
+    done: (name, isOn) => deed(`${isOn ? "began" : "ended"} the maintenance of`, name),
+  },
   why: { right: "read", about: byName, doing: (name) => `see service '${name}'` },
   rollouts: {
     right: "read",
@@ -178,7 +187,11 @@ export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
     services.putService(serviceIn(request), request.caller),
   ),
   serve(api.deleteService, (services, request) => services.deleteService(request.name())),
-  serve(api.retireService, (services, request) => services.retireService(request.name())),
+  serve(api.retireService, (services, request) =>
+    services.retireService(request.name(), request.body(retireSchema, "the request").hasHeir),
+  ),
+  serve(api.beginMaintenance, (services, request) => services.setMaintenance(request.name(), true)),
+  serve(api.endMaintenance, (services, request) => services.setMaintenance(request.name(), false)),
   serve(api.restartService, (services, request) =>
     services.restartService(request.name(), request.caller),
   ),

@@ -16,6 +16,8 @@ export interface RetirementParts {
   readonly readyTasks: (service: string) => readonly Leading[];
   /** With the definitions that open runs still use. */
   readonly jobs: () => readonly (Leading & { readonly name: string })[];
+  /** In words: those who need its domains, until its successor is ready. */
+  readonly visitors: (spec: ServiceSpec) => readonly string[];
   readonly remove: (service: string) => Promise<void>;
   /** Drops the history of a service that is deleted. */
   readonly forget: (service: string) => void;
@@ -119,6 +121,11 @@ export class Retirement {
       ...this.parts
         .jobs()
         .map((job) => ({ title: `job '${job.name}'`, targets: this.usedBy(job) })),
+      ...all
+        .filter(isRetired)
+        .flatMap((one) =>
+          this.parts.visitors(one).map((title) => ({ title, targets: [one.name] })),
+        ),
     ];
     // The list grows while it is walked.
     for (const { title, targets } of users)

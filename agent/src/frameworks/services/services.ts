@@ -101,6 +101,10 @@ interface ServicesWorld {
     /** Calls `store` unless a domain is taken. Throws ControlError. */
     claim(spec: ServiceSpec, store: () => Promise<ServiceView>): Promise<ServiceView>;
     view(spec: ServiceSpec): ServiceView["routes"];
+    /** A deploy removes the service, and is about to give its domains to another. */
+    expectHeir(spec: ServiceSpec): void;
+    /** The visitors for whom a removed service must run on. */
+    usersOf(spec: ServiceSpec): readonly string[];
   };
   readonly jobs?: () => readonly Client[];
   /** Throws ControlError if the data of volumes needs the service. */
@@ -278,6 +282,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       versions: this.versions,
       readyTasks: (name) => this.queries.ready(name).map(({ spec }) => spec),
       jobs: this.world.jobs ?? (() => []),
+      visitors: (spec) => this.world.domains?.usersOf(spec) ?? [],
       remove: (name) => this.remove(name),
       forget: (name) => this.forget(name),
     };
@@ -325,7 +330,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       renewCertificate: (name) => this.renew(name),
       serviceHistory: (name) => this.versionsOf(name),
       deleteService: (name) => this.remove(name),
-      retireService: (name) => this.retire(name),
+      retireService: (...asked) => this.retire(...asked),
+      setMaintenance: (...asked) => this.setMaintenance(...asked),
       why: (name) => this.why(name),
       rollouts: () => this.rollouts(),
       abandonRollout: async (name) => this.versions.abandon(await this.stored(name, "cancelled")),
@@ -637,9 +643,25 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return stored;
   }
 
-  private async retire(name: string): Promise<{ readonly users: readonly string[] }> {
+  private async setMaintenance(name: string, isOn: boolean): Promise<ServiceView> {
+    const { domains } = await this.stored(name, "put into maintenance");
+    if (isOn && !domains)
+      throw new ControlError(
+        "conflict",
+        `maintenance closes the 'domains' of a service, but '${name}' has none: name a service that 'covey domains' lists`,
+      );
+    await this.specs.add(name, (stored) => ({ ...stored, maintenance: isOn || undefined }));
+    return inTurn(this.host, () => this.view(name));
+  }
+
+  private async retire(
+    name: string,
+    hasHeir = false,
+  ): ReturnType<ServicesCommands["retireService"]> {
     await this.host.settled();
-    if (this.host.desired().services[name]) this.world.refuseRemoval?.(name);
+    const spec = this.host.desired().services[name];
+    if (spec) this.world.refuseRemoval?.(name);
+    if (spec && hasHeir) this.world.domains?.expectHeir(spec);
     return { users: await this.retirement.retire(name) };
   }
 
@@ -698,10 +720,16 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     };
   }
 
-  private publishingOf(stored: ServiceSpec): Pick<ServiceView, "certificate" | "routes"> {
+  private publishingOf(
+    stored: ServiceSpec,
+  ): Pick<ServiceView, "certificate" | "routes" | "maintenance"> {
     const certificate = this.world.certificates?.view(stored);
     const routes = this.world.domains?.view(stored);
-    return { ...(certificate && { certificate }), ...(routes && { routes }) };
+    return {
+      ...(certificate && { certificate }),
+      ...(routes && { routes }),
+      ...(stored.maintenance && { maintenance: true }),
+    };
   }
 
   private unfinishedOf(

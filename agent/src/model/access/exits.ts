@@ -2,9 +2,9 @@
  * The props by which a program gets out. The provider, the API, Marathon, Chronos and Mesos all lead
  * here. Each function returns the words for its first finding, or undefined.
  */
+import { balancerOf } from "../balancer/balancer";
 import type { JobSpec } from "../job";
 import { chosenPortsOf } from "../node/chosen-ports";
-import { isBalancer } from "../requests";
 import type { ServiceSpec } from "../service";
 import { containerDefaults } from "../task/container";
 import type { TaskSpec } from "../task/task";
@@ -81,7 +81,7 @@ export function exitFromScope(
 }
 
 export function changesFirewall(marks: Pick<TaskSpec, "env" | "container">): boolean {
-  return isBalancer(marks.env) || chosenPortsOf(marks).length > 0;
+  return balancerOf(marks) !== undefined || chosenPortsOf(marks).length > 0;
 }
 
 function firstOf(findings: Findings): string | undefined {

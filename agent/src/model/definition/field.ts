@@ -41,6 +41,7 @@ interface Flags<T> {
   readonly inPlace?: true;
   /** The attribute's name in Terraform, if it is not the field's name in snake case. */
   readonly attribute?: string;
+  /** No plan, view or message shows the value. */
   readonly sensitive?: true;
 }
 
@@ -54,6 +55,8 @@ export interface TextField extends Kind<"text">, Flags<string> {
   readonly max?: number;
   readonly maxBytes?: number;
   readonly pattern?: Pattern;
+  /** As `pattern`, for a form that no regular expression describes well. */
+  readonly check?: { readonly test: (text: string) => boolean; readonly rule: string };
 }
 export interface WholeField extends Kind<"whole">, Flags<number> {
   readonly min: number;
@@ -86,6 +89,7 @@ export interface ListField<E extends Field = Field>
 export interface MapField extends Kind<"map">, Flags<Readonly<Record<string, string>>> {
   readonly keys: Pattern;
   readonly of: TextField;
+  readonly min?: number;
   readonly max: number;
 }
 /** As a map, but stored as a list of objects with these two fields. Terraform takes a map. */

@@ -41,27 +41,3 @@ export const linksFile = "links";
 export function linksTable(cluster: string, node: string): string {
   return `${firewallTable(cluster, node)}_links`;
 }
-
-/** A load balancer's service keeps the load balancer's attributes in this variable, as JSON. */
-export const balancerAttributesVariable = "COVEY_LOAD_BALANCER";
-
-/**
- * A load balancer shares the ports of its listeners and of its statistics. The containers of every
- * release tell which is which, so a firewall that is switched on needs no new ones.
- */
-export function listenersOf(
-  env: Readonly<Record<string, string>>,
-  sharedPorts: readonly number[],
-): number[] {
-  const attributes = env[balancerAttributesVariable];
-  if (attributes === undefined) return [];
-  try {
-    const { stats, loopback_ports: local = [] } = JSON.parse(attributes) as {
-      readonly stats?: { port?: unknown } | null;
-      readonly loopback_ports?: readonly unknown[];
-    };
-    return sharedPorts.filter((port) => port !== stats?.port && !local.includes(port));
-  } catch {
-    return [];
-  }
-}

@@ -1,5 +1,5 @@
 import { chosenPortsOf } from "./chosen-ports";
-import { listenersOf } from "./firewall";
+import { listenersOf } from "../balancer/balancer";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../task/task";
 import { publicSharedPortsOf, sharedPortsOf } from "../task/task-labels";
 
@@ -55,7 +55,7 @@ function portsOf({ ports, labels }: TaskSpec): number[] {
 
 function publicPortsOf(spec: TaskSpec): number[] {
   const marked = spec.ports.filter((port) => port.public).map(({ hostPort }) => hostPort);
-  const listeners = listenersOf(spec.env, sharedPortsOf(spec.labels));
+  const listeners = listenersOf(spec, sharedPortsOf(spec.labels));
   return [...marked, ...publicSharedPortsOf(spec.labels), ...listeners];
 }
 

@@ -3,7 +3,7 @@ import { VirtualClock } from "../../../test/fakes/virtual-clock";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { linkAddress } from "../../model/link-address";
 import type { MemberStatus } from "../../model/mesh/member";
-import { balancerAttributesVariable } from "../../model/node/firewall";
+import { balancerEnv } from "../../model/balancer/balancer";
 import { contains } from "../../model/node/ipv4-block";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Connection, Connections, End, LedConnection, Peers } from "../../ports/connections";
@@ -37,7 +37,7 @@ class Machine implements Connections {
     running("bridged", { links: { db: "db" } }),
     running("hosted", { links: { db: "db" }, network: "host" }),
     running("balancer", {
-      env: { [balancerAttributesVariable]: "{}" },
+      env: balancerEnv(),
       network: "host",
       ports: [{ name: "status", containerPort: 0, protocol: "tcp", hostPort: statusPort }],
     }),

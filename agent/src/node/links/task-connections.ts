@@ -1,6 +1,6 @@
 import { errorMessage } from "../../model/error-message";
 import { linkAddress } from "../../model/link-address";
-import { balancerAttributesVariable } from "../../model/node/firewall";
+import { balancerOf } from "../../model/balancer/balancer";
 import { contains } from "../../model/node/ipv4-block";
 import type { TaskSpec } from "../../model/task/task";
 import { sharedPortsOf } from "../../model/task/task-labels";
@@ -76,7 +76,7 @@ export class TaskConnections {
   }
 
   private ofBalancers(tasks: readonly TaskSpec[], peers: Peers): Promise<LedConnection[]> {
-    const balancers = tasks.filter(({ env }) => balancerAttributesVariable in env);
+    const balancers = tasks.filter(balancerOf);
     const listeners = balancers.flatMap(({ labels, ports }) => [
       ...sharedPortsOf(labels),
       ...ports.map(({ hostPort }) => hostPort),

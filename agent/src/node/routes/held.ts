@@ -3,8 +3,15 @@ import { routeNames, serviceOfServer } from "../../model/routes";
 import type { BalancerLine } from "../../ports/balancer";
 
 const { folder } = routeNames;
-export const hostsFile = `${folder}/${routeNames.hosts}`;
+const hostsFile = `${folder}/${routeNames.hosts}`;
+const pathsFile = `${folder}/${routeNames.paths}`;
+export const settingsFile = `${folder}/${routeNames.settings}`;
 export const certificatesFile = `${folder}/${routeNames.certificates}`;
+
+/** The map that has the route with this key. */
+export function fileOf(key: string): string {
+  return key.includes("/") ? pathsFile : hostsFile;
+}
 
 interface HeldServer {
   readonly backend: string;
@@ -15,31 +22,40 @@ interface HeldServer {
 }
 
 export interface Held {
-  /** The backend and the service of each domain, as `targetOf` writes them. */
+  /** The entries of the maps of hosts and paths, as `targetsOf` writes them. */
   readonly hosts: ReadonlyMap<string, string>;
+  readonly settings: ReadonlyMap<string, string>;
   readonly servers: readonly HeldServer[];
   /** The domain of each certificate, by its id. */
   readonly certificates: ReadonlyMap<string, string>;
 }
 
-export const nothingHeld: Held = { hosts: new Map(), servers: [], certificates: new Map() };
+export const nothingHeld: Held = {
+  hosts: new Map(),
+  settings: new Map(),
+  servers: [],
+  certificates: new Map(),
+};
 
 /** undefined: HAProxy does not listen. */
 export async function readHeld(line: BalancerLine): Promise<Held | undefined> {
-  const [servers, hosts, certificates] =
+  const [servers, hosts, paths, settings, certificates] =
     (await line.ask([
       "show servers state",
-      `show map ${hostsFile}`,
+      ...[hostsFile, pathsFile, settingsFile].map((file) => `show map ${file}`),
       `show ssl crt-list ${certificatesFile}`,
     ])) ?? [];
   // Each answer has at least a line end, unless HAProxy has ended meanwhile.
-  if (!servers || !hosts || !certificates) return undefined;
+  if (!servers || !hosts || !paths || !settings || !certificates) return undefined;
   return {
     servers: serversIn(servers),
-    hosts: pairsIn(hosts, /^0x\w+ (\S+) (\S+)$/gm),
+    hosts: pairsIn(hosts + paths, mapEntry),
+    settings: pairsIn(settings, mapEntry),
     certificates: pairsIn(certificates, /^\/\S+\/(\w+)\.pem (\S+)$/gm),
   };
 }
+
+const mapEntry = /^0x\w+ (\S+) (\S+)$/gm;
 
 function pairsIn(text: string, line: RegExp): Map<string, string> {
   return new Map(Array.from(text.matchAll(line), ([, key = "", value = ""]) => [key, value]));

@@ -5,7 +5,7 @@ import type { Clock, Timer } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import { readHeld } from "./held";
 import { seedOf } from "./seed";
-import { type Step, stepsTo, type Wanted } from "./steps";
+import { newSettings, type Step, stepsTo, type Wanted } from "./steps";
 
 /** HAProxy has old routes from its start until it is next asked. */
 const startingAgainMs = 100;
@@ -60,17 +60,20 @@ export class InstanceRoutes {
       this.seeded = table;
       return startingAgainMs;
     }
-    const steps = stepsTo(wanted, held);
-    const refusals: string[] = [];
+    const settings = newSettings(wanted, held);
+    const refusals = settings.length > 0 ? await this.take(settings) : [];
+    const lacksSettings = refusals.length > 0;
+    const steps = stepsTo(wanted, (settings.length > 0 && (await readHeld(this.line))) || held);
     for (let from = 0; from < steps.length; from += stepsAtOnce) {
       // The next attempt is due, and begins with what is most urgent.
       if (from > 0 && this.wanted()?.table !== table) return undefined;
       refusals.push(...(await this.take(steps.slice(from, from + stepsAtOnce))));
     }
-    this.serves = table;
+    // A deploy must not end well while a domain lacks its new password.
+    this.serves = lacksSettings ? undefined : table;
     this.note(refusals[0]);
     // Another look shows what has failed, and what could be removed only after these steps.
-    return steps.length > 0 ? lingeringAgainMs : undefined;
+    return steps.length + settings.length > 0 ? lingeringAgainMs : undefined;
   }
 
   /** Resolves to HAProxy's refusals. */

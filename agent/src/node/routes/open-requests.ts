@@ -1,5 +1,6 @@
 import { noOpenRequests, type OpenRequests } from "../../model/open-requests";
-import { requestTimeoutMsOf, streamNiceness } from "../../model/requests";
+import { balancerOf } from "../../model/balancer/balancer";
+import { streamNiceness } from "../../model/requests";
 import { sharedRuns } from "../../model/shared-runs";
 import { isTerminal, type TaskRecord } from "../../model/task/task";
 import type { BalancerLine, BalancerStream, OpenBalancerLine } from "../../ports/balancer";
@@ -32,7 +33,7 @@ export class BalancerRequests {
     const tasks = this.tasks();
     if (!tasks) throw new Error("its agent has not found its containers yet");
     const parts = tasks.map(async ({ spec, status: { state } }): Promise<OpenRequests> => {
-      const timeoutMs = requestTimeoutMsOf(spec.env);
+      const timeoutMs = balancerOf(spec)?.settings.serverTimeoutMs;
       if (timeoutMs === undefined || (state !== "TASK_RUNNING" && state !== "TASK_KILLING"))
         return noOpenRequests;
       const { requests, routed } = await this.watchedOf(spec.id).look();

@@ -1,6 +1,7 @@
+import { balancerOf } from "../../model/balancer/balancer";
 import { errorMessage } from "../../model/error-message";
 import { grouped } from "../../model/groups";
-import { type RouteAnswer, routeNames, type RouteQuestion } from "../../model/routes";
+import type { RouteAnswer, RouteQuestion } from "../../model/routes";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import { workloadOf } from "../../model/task/task-labels";
 import { askMaster, type MasterQuestions } from "../../ports/ask-master";
@@ -21,8 +22,8 @@ export interface RoutesWorld extends MasterQuestions<RouteQuestion, RouteAnswer>
   readonly tasks: () => readonly TaskRecord[] | undefined;
 }
 
-export function servesDomains({ env }: TaskSpec): boolean {
-  return routeNames.variable in env;
+export function servesDomains(task: TaskSpec): boolean {
+  return balancerOf(task)?.routeOptions !== undefined;
 }
 
 /**
@@ -75,9 +76,10 @@ class Follower {
       instance.close();
       this.instances.delete(id);
     }
-    for (const { id, env } of tasks) {
+    for (const task of tasks) {
+      const { id } = task;
       if (this.instances.has(id)) continue;
-      const options = env[routeNames.variable] ?? "";
+      const options = balancerOf(task)?.routeOptions ?? "";
       const wanted = () => this.known && { ...this.known, options };
       const instance = new InstanceRoutes(this.world, this.world.open(id), wanted);
       this.instances.set(id, instance);

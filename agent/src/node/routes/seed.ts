@@ -1,6 +1,6 @@
-import { routeNames, serverName, targetOf } from "../../model/routes";
-import { allBackends, backendsFor } from "./backends";
-import { nothingHeld } from "./held";
+import { routeNames, targetsOf } from "../../model/routes";
+import { allBackends, backendsFor, serversOf } from "./backends";
+import { fileOf, nothingHeld } from "./held";
 import { certificateFile, type Wanted } from "./steps";
 
 /**
@@ -11,19 +11,25 @@ export function seedOf({ table, pems, options }: Wanted): Record<string, string>
   const backends = backendsFor(table.routes, nothingHeld);
   const routeOf = new Map(table.routes.map((route) => [backends.get(route.service), route]));
   const sections = allBackends.flatMap((backend) => {
-    const { service = "", servers = [] } = routeOf.get(backend) ?? {};
+    const route = routeOf.get(backend);
     return [
       `backend ${backend} from ${routeNames.defaults}`,
-      ...servers.map((address) => `  server ${serverName(service, address)} ${address} ${options}`),
+      ...(route ? serversOf(route, options) : []).map(
+        (one) => `  server ${one.name} ${one.settings}`,
+      ),
     ];
   });
-  const hosts = table.routes.flatMap(({ service, domains }) =>
-    domains.map((domain) => `${domain} ${targetOf(service, backends.get(service))}`),
-  );
+  const targets = table.routes.flatMap((route) => targetsOf(route, backends.get(route.service)));
+  const mapOf = (name: string): string =>
+    textOf(
+      targets.flatMap(({ key, target }) => (fileOf(key).endsWith(name) ? `${key} ${target}` : [])),
+    );
   const certificates = Object.entries(table.certificates);
   return {
     [routeNames.backends]: textOf(sections),
-    [routeNames.hosts]: textOf(hosts),
+    [routeNames.hosts]: mapOf(routeNames.hosts),
+    [routeNames.paths]: mapOf(routeNames.paths),
+    [routeNames.settings]: textOf(Object.entries(table.settings ?? {}).map((one) => one.join(" "))),
     [routeNames.certificates]: textOf(
       certificates.map(([domain, id]) => `${certificateFile(id)} ${domain}`),
     ),

@@ -1,7 +1,7 @@
 /** The commands of HAProxy's runtime API that lead from the routes that it has to a table. */
-import { type RouteTable, routeNames, serverName, targetOf } from "../../model/routes";
-import { backendsFor } from "./backends";
-import { certificatesFile, type Held, hostsFile } from "./held";
+import { hostsIn, routeNames, type RouteTable, targetsOf } from "../../model/routes";
+import { backendsFor, serversOf } from "./backends";
+import { certificatesFile, fileOf, type Held, settingsFile } from "./held";
 
 /** A table with all that HAProxy needs to serve it. */
 export interface Wanted {
@@ -39,16 +39,31 @@ export function stepsTo(wanted: Wanted, held: Held): Step[] {
   ];
 }
 
+/** Take these before `stepsTo`, which leads no domain to settings that HAProxy lacks. */
+export function newSettings({ table }: Wanted, held: Held): Step[] {
+  return lackedSettings(table, held).map(([key, value]) => ({
+    subject: `the settings of '${key.replace(/\..*/, "")}'`,
+    commands: [{ text: `add map ${settingsFile} ${key} ${value}`, expects: silence }],
+  }));
+}
+
+function lackedSettings({ settings = {} }: RouteTable, held: Held): [string, string][] {
+  return Object.entries(settings).filter(([key]) => !held.settings.has(key));
+}
+
+const idOf = (key: string): string => key.replace(/\/.*/, "");
+
 type Backends = ReturnType<typeof backendsFor>;
 
 function newServers({ table, options }: Wanted, held: Held, backends: Backends): Step[] {
   const byName = new Map(held.servers.map((server) => [server.name, server]));
-  return table.routes.flatMap(({ service, servers }) =>
-    servers.flatMap((address) => {
-      const [name, backend] = [serverName(service, address), backends.get(service)];
+  return table.routes.flatMap((route) =>
+    serversOf(route, options).flatMap(({ name, settings }) => {
+      const { service } = route;
+      const backend = backends.get(service);
       const [found, server] = [byName.get(name), `${backend}/${name}`];
       if (backend === undefined || found?.isEnabled) return [];
-      const add = { text: `add server ${server} ${address} ${options}`, expects: /registered/ };
+      const add = { text: `add server ${server} ${settings}`, expects: /registered/ };
       const commands = [
         ...(found ? [] : [add]),
         // They change nothing if the load balancer has no checks, or no sticky sessions.
@@ -62,14 +77,16 @@ function newServers({ table, options }: Wanted, held: Held, backends: Backends):
 }
 
 function newHosts({ table }: Wanted, held: Held, backends: Backends): Step[] {
-  return table.routes.flatMap(({ service, domains, servers }) =>
-    domains.flatMap((domain) => {
-      const [before, target] = [held.hosts.get(domain), targetOf(service, backends.get(service))];
+  // A domain must not be served without its password.
+  const lacked = new Set(lackedSettings(table, held).map(([key]) => idOf(key)));
+  return table.routes.flatMap((route) =>
+    targetsOf(route, backends.get(route.service)).flatMap(({ key, target, settings = "" }) => {
+      const before = held.hosts.get(key);
       // The domain may lead to another service whose instances the master has yet to hear of.
-      const mayLack = table.isPartial && servers.length === 0 && before !== undefined;
-      if (before === target || mayLack) return [];
-      const text = `${before === undefined ? "add" : "set"} map ${hostsFile} ${domain} ${target}`;
-      return { subject: `the domain ${domain}`, commands: [{ text, expects: silence }] };
+      const mayLack = table.isPartial && route.servers.length === 0 && before !== undefined;
+      if (before === target || mayLack || lacked.has(settings)) return [];
+      const text = `${before === undefined ? "add" : "set"} map ${fileOf(key)} ${key} ${target}`;
+      return { subject: `the domain ${key}`, commands: [{ text, expects: silence }] };
     }),
   );
 }
@@ -98,12 +115,16 @@ function withPayload(command: string, payload: string): string {
   return [`${command} <<`, ...lines, ""].join("\n");
 }
 
-function removals({ routes, certificates }: RouteTable, held: Held): Step[] {
-  const domains = new Set(routes.flatMap((route) => route.domains));
-  const names = new Set(
-    routes.flatMap(({ service, servers }) => servers.map((one) => serverName(service, one))),
+function removals({ routes, certificates, settings = {} }: RouteTable, held: Held): Step[] {
+  const domains = hostsIn(routes);
+  const keys = new Set(routes.flatMap((route) => targetsOf(route).map(({ key }) => key)));
+  const names = new Set(routes.flatMap((route) => serversOf(route, "").map(({ name }) => name)));
+  const oldHosts = [...held.hosts.keys()].filter((key) => !keys.has(key));
+  // They go in the look after their last domain has left them, so that no request sees half of them.
+  const used = new Set([...held.hosts.values()].map((target) => target.split("/")[2]));
+  const oldSettings = [...held.settings.keys()].filter(
+    (key) => !Object.hasOwn(settings, key) && !used.has(idOf(key)),
   );
-  const oldHosts = [...held.hosts.keys()].filter((domain) => !domains.has(domain));
   const oldServers = held.servers.filter(({ name }) => !names.has(name));
   // A certificate stays until HAProxy has its successor.
   const oldCertificates = [...held.certificates].filter(([id, domain]) => {
@@ -111,7 +132,8 @@ function removals({ routes, certificates }: RouteTable, held: Held): Step[] {
     return !domains.has(domain) || (successor !== id && held.certificates.has(successor));
   });
   return [
-    ...oldHosts.map((domain) => ({ commands: [{ text: `del map ${hostsFile} ${domain}` }] })),
+    ...oldHosts.map((key) => ({ commands: [{ text: `del map ${fileOf(key)} ${key}` }] })),
+    ...oldSettings.map((key) => ({ commands: [{ text: `del map ${settingsFile} ${key}` }] })),
     // HAProxy deletes a server only after its last connection has ended.
     ...oldServers.map(({ backend, name }) => ({
       commands: [

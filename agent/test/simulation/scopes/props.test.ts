@@ -133,6 +133,10 @@ const naming: Rows = {
     { ports: [port], domains: ["shop.example.org"] },
     { ports: [port], domains: ["preview.example.org"] },
   ],
+  redirectFrom: [
+    "services",
+    { ports: [port], domains: ["a.preview.example.org"], redirectFrom: ["shop.example.org"] },
+  ],
   scope: ["services", { scope: "prod" }, { scope: undefined }, { scope: "pr-3" }],
 };
 
@@ -141,6 +145,7 @@ const inside =
   `name stack sharedWith instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
   killGraceMs containerLabels dnsNames mayStop beforeStop problems loadCommand consulToken constraints tags exclusive
   scratch keepsFormer nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
+  path responseHeaders users unavailablePage errorAlert
   schedule timeZone retries retryDelayMs timeoutMs startWithinMs missed missedWithinMs mayRepeat parallel keep
   sizeMiB form access members names essential replaceAfterMs owner snapshots onNodeGone onDestroy deleteAfterMs
   provision.pull provision.secretAccess provision.secretEnv provision.files provision.registryAuth provision.secrets

@@ -39,6 +39,7 @@ const verdicts = {
   empty: words("problems images domains frameworks listOffers roles"),
   /** The key may use it for its own thing, and not for production's. */
   own: words(`logs taskLines readStats service putService restartService promoteService rollBack
+    beginMaintenance endMaintenance
     renewCertificate serviceHistory dryRun why serviceUsage endedInstances serviceLines image putImage
     deleteImage volume putVolume actOnVolume beginImport continueImport cancelImport job putJob whyJob
     pauseJob resumeJob backfill runs requestRun run stopRun retryRun runOutput startOneOff oneOff putOwner

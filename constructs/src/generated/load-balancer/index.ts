@@ -13,7 +13,7 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly accessLog?: boolean | cdktf.IResolvable;
   /**
-  * `"node"`: listen on the node's address. `"any"`: listen on all addresses of the node.
+  * `"node"`: listen on the node's address. `"any"`: listen on all addresses of the node, also those of IPv6.
   */
   readonly address?: string;
   /**
@@ -65,7 +65,7 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly instances?: number;
   /**
-  * How long an open connection waits for its next request; should be below `drain_ms`.
+  * How long an open connection waits for its next request. Default: 10 s, or 905 s on a listener with `trust_proxy`.
   */
   readonly keepAliveTimeoutMs?: number;
   /**
@@ -81,7 +81,7 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly maxHeaderBytes?: number;
   /**
-  * Maximum number of instances used per service. Consul returns at most 64 at once.
+  * Maximum number of instances used per service of a listener or a rule. Consul returns at most 64 at once.
   */
   readonly maxServers?: number;
   /**
@@ -906,7 +906,7 @@ export interface LoadBalancerListenersRateLimit {
   */
   readonly perMs?: number;
   /**
-  * Requests of one client's address in `per_ms`.
+  * Requests in `per_ms` of one client's address, or of its /64 with IPv6.
   */
   readonly requests: number;
 }
@@ -1030,7 +1030,7 @@ export interface LoadBalancerListenersRulesRateLimit {
   */
   readonly perMs?: number;
   /**
-  * Requests of one client's address in `per_ms`.
+  * Requests in `per_ms` of one client's address, or of its /64 with IPv6.
   */
   readonly requests: number;
 }
@@ -1170,7 +1170,7 @@ export interface LoadBalancerListenersRules {
   */
   readonly rateLimit?: LoadBalancerListenersRulesRateLimit;
   /**
-  * Name of the service that gets the matching requests.
+  * Name of the service that gets the matching requests. `web--admin` is the port `admin` of `web`.
   */
   readonly service: string;
   /**
@@ -1629,7 +1629,7 @@ export interface LoadBalancerListeners {
   */
   readonly sendProxy?: string;
   /**
-  * Name of the service that gets the requests without a matching rule. Default: they are answered 404.
+  * Name of the service that gets the requests without a matching rule. `web--admin` is the port `admin` of `web`. Default: they are answered 404.
   */
   readonly service?: string;
   /**
@@ -2865,7 +2865,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._instances;
   }
 
-  // keep_alive_timeout_ms - computed: true, optional: true, required: false
+  // keep_alive_timeout_ms - computed: false, optional: true, required: false
   private _keepAliveTimeoutMs?: number;
   public get keepAliveTimeoutMs() {
     return this.getNumberAttribute('keep_alive_timeout_ms');

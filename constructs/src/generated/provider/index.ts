@@ -13,6 +13,10 @@ export interface CoveyProviderConfig {
   */
   readonly accessKey?: string;
   /**
+  * The service of each domain in this configuration, as `{ "example.org/blog" = "blog" }`. Terraform may remove a renamed service long before it shows the provider the new one. With this, the old one serves until then. Covey's constructs set it.
+  */
+  readonly domains?: { [key: string]: string };
+  /**
   * The Docker engine that runs the nodes' containers, in the form of `docker.host`. Set it if this machine has no route to the containers' addresses: the provider then reaches the agents from within the containers. Default: COVEY_THROUGH; without it, directly.
   */
   readonly through?: string;
@@ -68,6 +72,7 @@ export class CoveyProvider extends cdktf.TerraformProvider {
       terraformProviderSource: 'registry.terraform.io/covey/covey'
     });
     this._accessKey = config.accessKey;
+    this._domains = config.domains;
     this._through = config.through;
     this._alias = config.alias;
   }
@@ -90,6 +95,22 @@ export class CoveyProvider extends cdktf.TerraformProvider {
   // Temporarily expose input value. Use with caution.
   public get accessKeyInput() {
     return this._accessKey;
+  }
+
+  // domains - computed: false, optional: true, required: false
+  private _domains?: { [key: string]: string };
+  public get domains() {
+    return this._domains;
+  }
+  public set domains(value: { [key: string]: string } | undefined) {
+    this._domains = value;
+  }
+  public resetDomains() {
+    this._domains = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get domainsInput() {
+    return this._domains;
   }
 
   // through - computed: false, optional: true, required: false
@@ -131,6 +152,7 @@ export class CoveyProvider extends cdktf.TerraformProvider {
   protected synthesizeAttributes(): { [name: string]: any } {
     return {
       access_key: cdktf.stringToTerraform(this._accessKey),
+      domains: cdktf.hashMapper(cdktf.stringToTerraform)(this._domains),
       through: cdktf.stringToTerraform(this._through),
       alias: cdktf.stringToTerraform(this._alias),
     };
@@ -143,6 +165,12 @@ export class CoveyProvider extends cdktf.TerraformProvider {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      domains: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._domains),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
       },
       through: {
         value: cdktf.stringToHclTerraform(this._through),

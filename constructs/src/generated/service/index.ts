@@ -73,6 +73,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly env?: { [key: string]: string };
   /**
+  * Only for the service of a `covey_load_balancer`, which sets it from its own `error_alert`.
+  */
+  readonly errorAlert?: ServiceErrorAlert;
+  /**
   * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.
   */
   readonly everywhere?: boolean | cdktf.IResolvable;
@@ -169,6 +173,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly nodeEnv?: { [key: string]: string };
   /**
+  * The service gets only this path of its domains, and all below it, so that other services can have the rest. The longest path wins. Default: all paths.
+  */
+  readonly path?: string;
+  /**
   * The first is the service's port in DNS.
   */
   readonly ports?: ServicePorts[] | cdktf.IResolvable;
@@ -193,9 +201,17 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly rebalance?: boolean | cdktf.IResolvable;
   /**
+  * These hosts get certificates too, and redirect to the first of `domains`, with the same path and query.
+  */
+  readonly redirectFrom?: string[];
+  /**
   * The account with which nodes pull the image.
   */
   readonly registryAuth?: ServiceRegistryAuth;
+  /**
+  * Each answer for its domains gets these headers, in place of the service's own. An empty value removes a header.
+  */
+  readonly responseHeaders?: { [key: string]: string };
   /**
   * Any text, such as a commit or an image's digest. When it changes, all instances are replaced one by one. Use it with `pull = "always"` to roll out a new build of the same tag.
   */
@@ -257,9 +273,17 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly timeouts?: ServiceTimeouts;
   /**
+  * The HTML that its domains show with status 503 during maintenance, and while no instance is ready. Default: a plain page.
+  */
+  readonly unavailablePage?: string;
+  /**
   * The pace of a rolling update, and its canary.
   */
   readonly update?: ServiceUpdate;
+  /**
+  * Passwords by user. Visitors of its domains must log in by basic authentication, and the service does not see the password. Default: no login.
+  */
+  readonly users?: { [key: string]: string };
   /**
   * Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.
   */
@@ -3367,6 +3391,166 @@ export class ServiceDnsNamesList extends cdktf.ComplexList {
   */
   public get(index: number): ServiceDnsNamesOutputReference {
     return new ServiceDnsNamesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
+export interface ServiceErrorAlert {
+  /**
+  * `false` raises no problem. Default: true.
+  */
+  readonly enabled?: boolean | cdktf.IResolvable;
+  /**
+  * Fewer failed requests than this in five minutes are no problem.
+  */
+  readonly minErrors?: number;
+  /**
+  * The share of a service's requests that must fail, in percent.
+  */
+  readonly percent?: number;
+}
+
+export function serviceErrorAlertToTerraform(struct?: ServiceErrorAlert | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    enabled: cdktf.booleanToTerraform(struct!.enabled),
+    min_errors: cdktf.numberToTerraform(struct!.minErrors),
+    percent: cdktf.numberToTerraform(struct!.percent),
+  }
+}
+
+
+export function serviceErrorAlertToHclTerraform(struct?: ServiceErrorAlert | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    enabled: {
+      value: cdktf.booleanToHclTerraform(struct!.enabled),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    min_errors: {
+      value: cdktf.numberToHclTerraform(struct!.minErrors),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    percent: {
+      value: cdktf.numberToHclTerraform(struct!.percent),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceErrorAlertOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceErrorAlert | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._enabled !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.enabled = this._enabled;
+    }
+    if (this._minErrors !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minErrors = this._minErrors;
+    }
+    if (this._percent !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.percent = this._percent;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceErrorAlert | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._enabled = undefined;
+      this._minErrors = undefined;
+      this._percent = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._enabled = value.enabled;
+      this._minErrors = value.minErrors;
+      this._percent = value.percent;
+    }
+  }
+
+  // enabled - computed: false, optional: true, required: false
+  private _enabled?: boolean | cdktf.IResolvable;
+  public get enabled() {
+    return this.getBooleanAttribute('enabled');
+  }
+  public set enabled(value: boolean | cdktf.IResolvable) {
+    this._enabled = value;
+  }
+  public resetEnabled() {
+    this._enabled = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get enabledInput() {
+    return this._enabled;
+  }
+
+  // min_errors - computed: true, optional: true, required: false
+  private _minErrors?: number;
+  public get minErrors() {
+    return this.getNumberAttribute('min_errors');
+  }
+  public set minErrors(value: number) {
+    this._minErrors = value;
+  }
+  public resetMinErrors() {
+    this._minErrors = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minErrorsInput() {
+    return this._minErrors;
+  }
+
+  // percent - computed: true, optional: true, required: false
+  private _percent?: number;
+  public get percent() {
+    return this.getNumberAttribute('percent');
+  }
+  public set percent(value: number) {
+    this._percent = value;
+  }
+  public resetPercent() {
+    this._percent = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get percentInput() {
+    return this._percent;
   }
 }
 export interface ServiceFiles {
@@ -7247,6 +7431,7 @@ export class Service extends cdktf.TerraformResource {
     this._dnsNames.internalValue = config.dnsNames;
     this._domains = config.domains;
     this._env = config.env;
+    this._errorAlert.internalValue = config.errorAlert;
     this._everywhere = config.everywhere;
     this._exclusive = config.exclusive;
     this._files.internalValue = config.files;
@@ -7271,13 +7456,16 @@ export class Service extends cdktf.TerraformResource {
     this._near = config.near;
     this._network = config.network;
     this._nodeEnv = config.nodeEnv;
+    this._path = config.path;
     this._ports.internalValue = config.ports;
     this._problems.internalValue = config.problems;
     this._publicSharedPorts = config.publicSharedPorts;
     this._pull = config.pull;
     this._readiness.internalValue = config.readiness;
     this._rebalance = config.rebalance;
+    this._redirectFrom = config.redirectFrom;
     this._registryAuth.internalValue = config.registryAuth;
+    this._responseHeaders = config.responseHeaders;
     this._revision = config.revision;
     this._rollback = config.rollback;
     this._scale.internalValue = config.scale;
@@ -7293,7 +7481,9 @@ export class Service extends cdktf.TerraformResource {
     this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
+    this._unavailablePage = config.unavailablePage;
     this._update.internalValue = config.update;
+    this._users = config.users;
     this._volumes.internalValue = config.volumes;
     this._yields = config.yields;
   }
@@ -7558,6 +7748,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get envInput() {
     return this._env;
+  }
+
+  // error_alert - computed: false, optional: true, required: false
+  private _errorAlert = new ServiceErrorAlertOutputReference(this, "error_alert");
+  public get errorAlert() {
+    return this._errorAlert;
+  }
+  public putErrorAlert(value: ServiceErrorAlert) {
+    this._errorAlert.internalValue = value;
+  }
+  public resetErrorAlert() {
+    this._errorAlert.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get errorAlertInput() {
+    return this._errorAlert.internalValue;
   }
 
   // everywhere - computed: false, optional: true, required: false
@@ -7948,6 +8154,22 @@ export class Service extends cdktf.TerraformResource {
     return this._nodeEnv;
   }
 
+  // path - computed: false, optional: true, required: false
+  private _path?: string;
+  public get path() {
+    return this.getStringAttribute('path');
+  }
+  public set path(value: string) {
+    this._path = value;
+  }
+  public resetPath() {
+    this._path = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pathInput() {
+    return this._path;
+  }
+
   // ports - computed: false, optional: true, required: false
   private _ports = new ServicePortsList(this, "ports", false);
   public get ports() {
@@ -8044,6 +8266,22 @@ export class Service extends cdktf.TerraformResource {
     return this._rebalance;
   }
 
+  // redirect_from - computed: false, optional: true, required: false
+  private _redirectFrom?: string[];
+  public get redirectFrom() {
+    return this.getListAttribute('redirect_from');
+  }
+  public set redirectFrom(value: string[]) {
+    this._redirectFrom = value;
+  }
+  public resetRedirectFrom() {
+    this._redirectFrom = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get redirectFromInput() {
+    return this._redirectFrom;
+  }
+
   // registry_auth - computed: false, optional: true, required: false
   private _registryAuth = new ServiceRegistryAuthOutputReference(this, "registry_auth");
   public get registryAuth() {
@@ -8058,6 +8296,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get registryAuthInput() {
     return this._registryAuth.internalValue;
+  }
+
+  // response_headers - computed: false, optional: true, required: false
+  private _responseHeaders?: { [key: string]: string };
+  public get responseHeaders() {
+    return this.getStringMapAttribute('response_headers');
+  }
+  public set responseHeaders(value: { [key: string]: string }) {
+    this._responseHeaders = value;
+  }
+  public resetResponseHeaders() {
+    this._responseHeaders = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get responseHeadersInput() {
+    return this._responseHeaders;
   }
 
   // revision - computed: false, optional: true, required: false
@@ -8300,6 +8554,22 @@ export class Service extends cdktf.TerraformResource {
     return this._timeouts.internalValue;
   }
 
+  // unavailable_page - computed: false, optional: true, required: false
+  private _unavailablePage?: string;
+  public get unavailablePage() {
+    return this.getStringAttribute('unavailable_page');
+  }
+  public set unavailablePage(value: string) {
+    this._unavailablePage = value;
+  }
+  public resetUnavailablePage() {
+    this._unavailablePage = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get unavailablePageInput() {
+    return this._unavailablePage;
+  }
+
   // update - computed: false, optional: true, required: false
   private _update = new ServiceUpdateOutputReference(this, "update");
   public get update() {
@@ -8314,6 +8584,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get updateInput() {
     return this._update.internalValue;
+  }
+
+  // users - computed: false, optional: true, required: false
+  private _users?: { [key: string]: string };
+  public get users() {
+    return this.getStringMapAttribute('users');
+  }
+  public set users(value: { [key: string]: string }) {
+    this._users = value;
+  }
+  public resetUsers() {
+    this._users = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get usersInput() {
+    return this._users;
   }
 
   // version - computed: true, optional: false, required: false
@@ -8375,6 +8661,7 @@ export class Service extends cdktf.TerraformResource {
       dns_names: cdktf.listMapper(serviceDnsNamesToTerraform, false)(this._dnsNames.internalValue),
       domains: cdktf.listMapper(cdktf.stringToTerraform, false)(this._domains),
       env: cdktf.hashMapper(cdktf.stringToTerraform)(this._env),
+      error_alert: serviceErrorAlertToTerraform(this._errorAlert.internalValue),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       exclusive: cdktf.booleanToTerraform(this._exclusive),
       files: cdktf.listMapper(serviceFilesToTerraform, false)(this._files.internalValue),
@@ -8399,13 +8686,16 @@ export class Service extends cdktf.TerraformResource {
       near: cdktf.stringToTerraform(this._near),
       network: cdktf.stringToTerraform(this._network),
       node_env: cdktf.hashMapper(cdktf.stringToTerraform)(this._nodeEnv),
+      path: cdktf.stringToTerraform(this._path),
       ports: cdktf.listMapper(servicePortsToTerraform, false)(this._ports.internalValue),
       problems: cdktf.listMapper(serviceProblemsToTerraform, false)(this._problems.internalValue),
       public_shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._publicSharedPorts),
       pull: cdktf.stringToTerraform(this._pull),
       readiness: serviceReadinessToTerraform(this._readiness.internalValue),
       rebalance: cdktf.booleanToTerraform(this._rebalance),
+      redirect_from: cdktf.listMapper(cdktf.stringToTerraform, false)(this._redirectFrom),
       registry_auth: serviceRegistryAuthToTerraform(this._registryAuth.internalValue),
+      response_headers: cdktf.hashMapper(cdktf.stringToTerraform)(this._responseHeaders),
       revision: cdktf.stringToTerraform(this._revision),
       rollback: cdktf.booleanToTerraform(this._rollback),
       scale: serviceScaleToTerraform(this._scale.internalValue),
@@ -8421,7 +8711,9 @@ export class Service extends cdktf.TerraformResource {
       system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
+      unavailable_page: cdktf.stringToTerraform(this._unavailablePage),
       update: serviceUpdateToTerraform(this._update.internalValue),
+      users: cdktf.hashMapper(cdktf.stringToTerraform)(this._users),
       volumes: cdktf.listMapper(serviceVolumesToTerraform, false)(this._volumes.internalValue),
       yields: cdktf.booleanToTerraform(this._yields),
     };
@@ -8524,6 +8816,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "map",
         storageClassType: "stringMap",
+      },
+      error_alert: {
+        value: serviceErrorAlertToHclTerraform(this._errorAlert.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceErrorAlert",
       },
       everywhere: {
         value: cdktf.booleanToHclTerraform(this._everywhere),
@@ -8669,6 +8967,12 @@ export class Service extends cdktf.TerraformResource {
         type: "map",
         storageClassType: "stringMap",
       },
+      path: {
+        value: cdktf.stringToHclTerraform(this._path),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
       ports: {
         value: cdktf.listMapperHcl(servicePortsToHclTerraform, false)(this._ports.internalValue),
         isBlock: true,
@@ -8705,11 +9009,23 @@ export class Service extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "boolean",
       },
+      redirect_from: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._redirectFrom),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
+      },
       registry_auth: {
         value: serviceRegistryAuthToHclTerraform(this._registryAuth.internalValue),
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceRegistryAuth",
+      },
+      response_headers: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._responseHeaders),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
       },
       revision: {
         value: cdktf.stringToHclTerraform(this._revision),
@@ -8801,11 +9117,23 @@ export class Service extends cdktf.TerraformResource {
         type: "struct",
         storageClassType: "ServiceTimeouts",
       },
+      unavailable_page: {
+        value: cdktf.stringToHclTerraform(this._unavailablePage),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
       update: {
         value: serviceUpdateToHclTerraform(this._update.internalValue),
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceUpdate",
+      },
+      users: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._users),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
       },
       volumes: {
         value: cdktf.listMapperHcl(serviceVolumesToHclTerraform, false)(this._volumes.internalValue),

@@ -133,7 +133,7 @@ function attributeOf(field: Field): Attribute {
       return map(types.string, {
         ...common,
         validators: [
-          sizeBetween(0, field.max),
+          sizeBetween(field.kind === "map" ? (field.min ?? 0) : 0, field.max),
           eachKey(matching(field.keys)),
           ...textRules(field.of).map(eachValue),
         ],
@@ -167,18 +167,32 @@ function listOf(
   throw new Error(`there is no attribute for lists of '${of.kind}'`);
 }
 
+type TextField = Extract<Field, { kind: "text" }>;
+
 function matching({ regex, rule }: Pattern): Validator<string> {
   return stringMatches(regex, rule);
 }
 
 function textRules(field: Extract<Field, { kind: "text" | "choice" }>): Validator<string>[] {
   if (field.kind === "choice") return [oneOf(...field.words)];
-  const { min, max, maxBytes, pattern } = field;
+  const { min, max, maxBytes, pattern, sensitive } = field;
+  const form = pattern
+    ? { ...pattern, test: (text: string) => pattern.regex.test(text) }
+    : field.check;
   return [
     ...(min === undefined && max === undefined ? [] : [lengthBetween(min ?? 0, max ?? Infinity)]),
-    ...(pattern ? [matching(pattern)] : []),
+    ...(form ? [inForm(form, sensitive)] : []),
     ...(maxBytes === undefined ? [] : [bytesAtMost(maxBytes)]),
   ];
+}
+
+function inForm(
+  { test, rule }: NonNullable<TextField["check"]>,
+  isSecret = false,
+): Validator<string> {
+  return custom(rule, (value) =>
+    test(value) ? undefined : `${isSecret ? "it" : JSON.stringify(value)} is not ${rule}`,
+  );
 }
 
 function bytesAtMost(max: number): Validator<string> {

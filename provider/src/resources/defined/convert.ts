@@ -71,10 +71,13 @@ function converterOf(name: string, field: Field): Converter {
     name,
     attribute: attributeName(name, field),
     toInput,
-    toModel: (found, prior) =>
-      isNothing(field, found) || (prior === null && isAllDefault(field, found))
+    toModel: (found, prior) => {
+      // The cluster shows no secret.
+      if (field.sensitive && found === undefined) return prior;
+      return isNothing(field, found) || (prior === null && isAllDefault(field, found))
         ? (preset ?? (isSilent(prior) ? prior : null))
-        : toModel(found, prior),
+        : toModel(found, prior);
+    },
     isSilent,
   };
 }

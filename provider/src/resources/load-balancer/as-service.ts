@@ -1,18 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
-import { routeNames, serviceInputFields } from "@covey/agent/contract";
+import { serviceInputFields } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
 import { emptyService, serviceInput, serviceModel } from "../service/service-input";
-import { routeSettings } from "./backends";
 import { lingersForMs, statusPath, statusPort, usersSecret, variables } from "./balancing";
-import type { Balancing } from "./balancing";
 import { configParts } from "./config-parts";
-import { domainListeners } from "./domains";
 import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
 import { haproxyProgram, roomCheck } from "./haproxy-program";
-import { keptText, readKept } from "./kept-attributes";
+import { keptVariables, readKept } from "./kept-attributes";
 import { ownCertificateSecret, readOwnCertificate } from "./own-certificates";
 import { portsOf } from "./ports";
 import { requestLogVariables } from "./request-log";
@@ -92,17 +89,16 @@ export function asService(
     ],
     shared_ports: portsOf(model),
     env: {
-      [variables.attributes]: keptText(model),
+      ...keptVariables(model, statusToken),
       ...configParts(haproxyConfig(model)),
       [variables.program]: haproxyProgram,
       [variables.drainMs]: String(model.drain_ms),
-      [variables.statusToken]: statusToken,
-      ...routeVariables(model),
       ...requestLogVariables(model),
     },
     secrets: secretsOf(model),
     certificate: certificateOf(model),
     serves_domains: servingOf(model),
+    error_alert: model.error_alert,
     // The image's volumes hold nothing that must outlive an instance.
     scratch: ["/"],
     health,
@@ -180,12 +176,6 @@ function servingOf({ serves_domains, https }: LoadBalancerModel): ServiceModel["
   if (!serves_domains) return null;
   const { email = null, directory = null, directory_ca = null } = https ?? {};
   return { https: https !== null, email, directory, directory_ca };
-}
-
-/** The agent knows a load balancer that serves domains by this variable. */
-export function routeVariables(balancing: Balancing): Record<string, string> {
-  const [listener] = domainListeners(balancing);
-  return listener ? { [routeNames.variable]: routeSettings(listener, balancing).options } : {};
 }
 
 const noContainerOptions = modelOf(serviceInputFields.container.fields, {}, null);

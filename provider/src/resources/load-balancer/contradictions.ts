@@ -1,7 +1,7 @@
 import type { Path } from "../../plugin";
 import type { Balancing, Https, Listener, Rule } from "./balancing";
-import { domainListeners } from "./domains";
 import { readOwnCertificate } from "./own-certificates";
+import { domainListeners } from "./ports";
 import { logsRequests } from "./request-log";
 
 export interface Contradiction {
@@ -12,8 +12,9 @@ export interface Contradiction {
 
 interface Judged extends Pick<
   Balancing,
-  "listeners" | "stats" | "https" | "serves_domains" | "request_figures" | "error_alert"
+  "listeners" | "stats" | "https" | "serves_domains" | "request_figures"
 > {
+  readonly error_alert?: { readonly enabled?: boolean | null } | null;
   readonly constraints: readonly { readonly attribute: string; readonly operator: string }[] | null;
 }
 

@@ -1,13 +1,13 @@
-import { balancerStatus, routeNames } from "@covey/agent/contract";
+import { balancerStatus, balancerVariables } from "@covey/agent/contract";
 import { backendName } from "./backends";
-import { statusPath, statusPort, variables } from "./balancing";
-import type { Balancing, Https, Listener, Stats } from "./balancing";
+import { statusPath, statusPort } from "./balancing";
+import type { Balancing, Https, Stats } from "./balancing";
 import { addressLines } from "./config-words";
-import { domainListeners, hasRoute } from "./domains";
+import { isRouted, lookUpLines, siteLines } from "./domains";
 import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
-import { protocolLines, trustLines, usedHttps } from "./trust-proxy";
+import { forwardedLines, keepAliveLines, trustLines, usedHttps } from "./forwarded";
 import { requestLogLines } from "./request-log";
 import { matchLines, routeLines } from "./rules";
 import { frontendStreamLines } from "./streams";
@@ -54,7 +54,6 @@ export function frontendSections(balancing: Balancing): string[][] {
     figuresSection,
     ...(stats === null ? [] : [statsSection(stats, host)]),
     ...(listeners.some(({ service }) => service === null) ? [noRuleSection(name)] : []),
-    ...(balancing.serves_domains ? [noInstanceSection] : []),
   ];
 }
 
@@ -64,7 +63,7 @@ export function frontendSections(balancing: Balancing): string[][] {
  */
 const figuresLines = [
   `  http-request return status 404 unless { path ${figuresPath} }`,
-  `  http-request set-var(txn.token) "str(Bearer \${${variables.statusToken}})"`,
+  `  http-request set-var(txn.token) "str(Bearer \${${balancerVariables.statusToken}})"`,
   "  http-request deny deny_status 403 unless { req.hdr(authorization),secure_memcmp(txn.token) }",
   `  http-request set-uri "${figuresPath};csv;no-maint"`,
   "  default_backend figures",
@@ -81,37 +80,51 @@ const figuresSection = [
 
 function frontendSection(balancing: Balancing, frontend: Frontend, host: string): string[] {
   const { https } = balancing;
-  const { port, listener, kind } = frontend;
-  const bind = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
-  const serving = servingLines(listener, balancing);
-  const trust = trustLines(listener);
-  if (!https) return [...headLines(balancing, frontend, bind), ...trust, ...serving];
-  const servesDomains = domainListeners(balancing).includes(listener);
-  const first = [
-    ...(isChallenged(https, frontend, servesDomains) ? [challengeLine] : []),
-    ...trust,
+  const { listener, kind, servesDomains } = frontend;
+  const isHttp = kind === "redirect" || listener.mode === "http";
+  const linesWith = (options = ""): string[] => [
+    `frontend port-${frontend.port}`,
+    ...bindLines(frontend, host, options),
+    ...headLines(balancing, frontend, isHttp),
+    ...(https && isChallenged(https, frontend) ? [challengeLine] : []),
+    ...(isHttp ? [...keepAliveLines(listener, balancing), ...trustLines(listener)] : []),
+    ...(servesDomains ? lookUpLines : []),
+    ...(https && kind === "redirect"
+      ? redirectLines(https, frontend, balancing)
+      : servingLines(frontend, balancing)),
   ];
-  if (kind === "tls")
-    return tlsSection(https, listener, servesDomains, (options) => [
-      ...headLines(balancing, frontend, `${bind} ${options}`),
-      ...first,
-      ...serving,
-    ]);
-  const rest = kind === "plain" ? serving : redirectLines(https, frontend, balancing);
-  return [...headLines(balancing, frontend, bind), ...first, ...rest];
+  return https && kind === "tls"
+    ? tlsSection(https, listener, servesDomains, linesWith)
+    : linesWith();
+}
+
+/**
+ * One socket for both families would show IPv4 clients as `::ffff:` addresses. Two sockets on one
+ * line share their certificates. The instance's program tells whether the kernel has IPv6.
+ */
+function bindLines({ listener, port }: Frontend, host: string, options: string): string[] {
+  const line = (addresses: string): string => `  bind ${addresses} ${options}`.trimEnd();
+  const own = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
+  if (!own.startsWith("*")) return [line(own)];
+  return [
+    ".if defined(COVEY_IPV6)",
+    line(`${own},[::]:${port} v6only`),
+    ".else",
+    line(own),
+    ".endif",
+  ];
 }
 
 /** A proxy in front may redirect the authority to HTTPS, and the authority follows. */
-function isChallenged(https: Https, { port, listener }: Frontend, servesDomains: boolean): boolean {
+function isChallenged(https: Https, { port, listener, servesDomains }: Frontend): boolean {
   if (https.domains === null && !servesDomains) return false;
   const mayHaveProxy = servesDomains || Boolean(listener.trust_proxy);
   return port === https.http_port || (port === https.port && mayHaveProxy);
 }
 
-function redirectLines(https: Https, { port, listener }: Frontend, balancing: Balancing): string[] {
-  const { name } = balancing;
-  const servesDomains = domainListeners(balancing).includes(listener);
-  const serving = servingLines(listener, balancing);
+function redirectLines(https: Https, frontend: Frontend, balancing: Balancing): string[] {
+  const [{ name }, { port, listener, servesDomains }] = [balancing, frontend];
+  const serving = servingLines(frontend, balancing);
   // A client that has used HTTPS as far as a proxy would be redirected for ever.
   const [isPlain, proxied] = listener.trust_proxy ? [[`!${usedHttps}`], serving] : [[], []];
   const only = (line: string, ...more: string[]): string =>
@@ -121,64 +134,42 @@ function redirectLines(https: Https, { port, listener }: Frontend, balancing: Ba
   const none = `load balancer '${name}' has no certificate yet: see 'covey why ${name}'`;
   return withCertificate(https, redirect, [
     // The domains of services have certificates of their own.
-    ...(servesDomains ? [only(redirectLine(https), hasRoute)] : []),
+    ...(servesDomains ? [only(redirectLine(https), isRouted)] : []),
     // A site that has served plain HTTP stays up until its first certificate is there.
     ...(listener.port === port ? serving : [only(answerLine(503, none)), ...proxied]),
   ]);
 }
 
-function headLines(
-  balancing: Balancing,
-  { port, kind, listener }: Frontend,
-  bind: string,
-): string[] {
-  const mode = kind === "redirect" ? "http" : listener.mode;
+function headLines(balancing: Balancing, { listener }: Frontend, isHttp: boolean): string[] {
   const { accept_proxy: proxies } = listener;
-  const isLogged = mode === "http";
   return [
-    `frontend port-${port}`,
-    `  bind ${bind}`,
     `  maxconn ${balancing.max_connections}`,
-    `  mode ${mode}`,
+    `  mode ${isHttp ? "http" : "tcp"}`,
     // On a connection that waits for its next request, HAProxy answers that request before closing,
     // also while it stops.
-    ...(isLogged
+    ...(isHttp
       ? ["  option idle-close-on-response"]
       : ["  option tcplog", "  option dontlog-normal"]),
     ...(proxies
       ? [...addressLines("proxy", proxies), "  tcp-request connection expect-proxy layer4 if proxy"]
       : []),
-    ...(isLogged ? requestLogLines(balancing) : []),
+    ...(isHttp ? requestLogLines(balancing) : []),
   ];
 }
 
-function servingLines(listener: Listener, balancing: Balancing): string[] {
-  const { name, https } = balancing;
+function servingLines({ listener, servesDomains }: Frontend, balancing: Balancing): string[] {
+  const { name } = balancing;
   const { mode, service, rules, gzip } = listener;
-  const servesDomains = domainListeners(balancing).includes(listener);
   return [
     ...matchLines(rules ?? [], servesDomains),
     ...guardLines(listener, name, servesDomains),
-    ...(mode === "http" ? [...forwardedForLines, ...frontendStreamLines(balancing)] : []),
-    ...(mode === "http" ? protocolLines(listener, Boolean(https)) : []),
+    ...(servesDomains ? siteLines : []),
+    ...(mode === "http" ? [...forwardedLines(listener), ...frontendStreamLines(balancing)] : []),
     ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
     ...routeLines(listener, servesDomains),
     `  default_backend ${service === null ? noRule : backendName(listener, { service })}`,
   ];
 }
-
-/**
- * Many servers read only the first line of a header, so the client's address must not get a line of
- * its own, as with `option forwardfor`. HAProxy cannot loop, so this joins the last four lines.
- */
-const forwardedForLines = [
-  "  http-request set-var-fmt(txn.hops) %[src]",
-  ...[1, 2, 3, 4].map(
-    (line) =>
-      `  http-request set-var-fmt(txn.hops) "%[req.fhdr(x-forwarded-for,-${line})], %[var(txn.hops)]" if { req.fhdr(x-forwarded-for,-${line}) -m len gt 0 }`,
-  ),
-  "  http-request set-header x-forwarded-for %[var(txn.hops)]",
-];
 
 function answerLine(status: number, text: string): string {
   return `  http-request return status ${status} content-type text/plain string "${text}"`;
@@ -188,12 +179,6 @@ function noRuleSection(name: string): string[] {
   const said = `no rule of load balancer '${name}' takes this host and path`;
   return [`backend ${noRule}`, "  mode http", answerLine(404, said)];
 }
-
-const noInstanceSection = [
-  `backend ${routeNames.noInstance}`,
-  "  mode http",
-  answerLine(503, "the service of this domain has no ready instance"),
-];
 
 function statsSection({ port }: Stats, host: string): string[] {
   return [

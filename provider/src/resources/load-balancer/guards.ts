@@ -53,7 +53,8 @@ export function guardLines(listener: Listener, realm: string, servesDomains: boo
       "rate_limit",
       servesDomains,
       ({ requests, per_ms: perMs }, name, applies) => [
-        `  http-request track-sc0 src table ${name}-rate if ${applies}`,
+        // One household has a whole /64.
+        `  http-request track-sc0 src,ipmask(32,64) table ${name}-rate if ${applies}`,
         `  http-request deny deny_status 429 content-type text/plain string "too many requests" hdr retry-after ${Math.ceil(perMs / 1000)} if ${applies} { sc_http_req_rate(0) gt ${requests} }`,
       ],
     ),

@@ -225,6 +225,7 @@ describe("a load balancer that serves the domains of services beside its own", (
   it.each([80, 443])("redirects theirs while its own have no certificate (port %i)", (port) => {
     const text = config({ listeners: [listener({ port })], https, serves_domains: true });
     const lines = section(text, "frontend port-80");
-    expect(lines[lines.indexOf(".else") + 1]).toMatch(/^http-request redirect .* if .*hosts\.map/);
+    expect(lines[lines.indexOf(".else") + 1]).toMatch(/^http-request redirect .* if routed$/);
+    expect(lines.slice(0, lines.indexOf(".else"))).toContain("acl routed var(txn.route) -m found");
   });
 });

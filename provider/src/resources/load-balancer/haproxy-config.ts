@@ -2,9 +2,10 @@ import { routeNames } from "@covey/agent/contract";
 import { backendSections, checkOptions, routeSettings } from "./backends";
 import { lingersForMs } from "./balancing";
 import type { Balancing } from "./balancing";
-import { domainListeners, versionLines } from "./domains";
+import { domainGlobalLines, unavailableLines, versionLines } from "./domains";
 import { allConnections, frontendSections } from "./frontends";
 import { rateSections } from "./guards";
+import { domainListeners } from "./ports";
 import { streamTimeout } from "./streams";
 import { tlsGlobalLines } from "./tls";
 
@@ -15,6 +16,7 @@ import { tlsGlobalLines } from "./tls";
  */
 export function haproxyConfig(balancing: Balancing): string {
   const sections = [
+    ...(balancing.serves_domains ? [versionLines] : []),
     globalSection(balancing),
     resolversSection,
     defaultsSection(balancing),
@@ -46,6 +48,7 @@ function globalSection(balancing: Balancing): string[] {
     '  stats socket "${COVEY_ADMIN_SOCKET}" mode 600 level admin expose-fd listeners',
     '  server-state-file "${COVEY_STATE_FILE}"',
     ...(balancing.https ? tlsGlobalLines : []),
+    ...(balancing.serves_domains ? domainGlobalLines : []),
   ];
 }
 
@@ -105,7 +108,11 @@ function routeSections(balancing: Balancing): string[][] {
   const [listener] = domainListeners(balancing);
   if (!listener) return [];
   const { lines } = routeSettings(listener, balancing);
-  return [versionLines, [`defaults ${routeNames.defaults}`, ...defaultLines(balancing), ...lines]];
+  const { defaults, noInstance } = routeNames;
+  return [
+    [`defaults ${defaults}`, ...defaultLines(balancing), ...lines, ...unavailableLines],
+    [`backend ${noInstance} from ${defaults}`],
+  ];
 }
 
 function defaultLines(balancing: Balancing): string[] {
@@ -117,7 +124,7 @@ function defaultLines(balancing: Balancing): string[] {
     `  timeout connect ${balancing.connect_timeout_ms}ms`,
     `  timeout client ${balancing.client_timeout_ms}ms`,
     `  timeout server ${balancing.server_timeout_ms}ms`,
-    `  timeout http-keep-alive ${balancing.keep_alive_timeout_ms}ms`,
+    "  timeout http-keep-alive 10s",
     "  timeout http-request 10s",
     "  timeout queue 5s",
     "  timeout check 1s",

@@ -19,6 +19,10 @@ mkdir -p -m 700 "$hand_over"
 . ./config-parts.sh
 print_config >"$work/haproxy.cfg"
 echo 1 >"$COVEY_STATE_FILE"
+export COVEY_LUA_FILE="$work/domains.lua"
+printf %s "$(cat ./domains.lua)" >"$COVEY_LUA_FILE"
+# A node may get its address later, so the kernel's ability decides.
+if [ -e /proc/net/if_inet6 ]; then export COVEY_IPV6=1; fi
 ln -sf "$COVEY_ADMIN_SOCKET" "$ADMIN_LINK"
 
 cd "$SECRETS" 2>/dev/null || cd "$work"

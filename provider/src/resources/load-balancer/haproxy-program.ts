@@ -18,6 +18,8 @@ export const haproxyProgram = withVariables(scripts["haproxy-program"], {
   MASTER_SOCKET: balancerSockets.master,
   ROUTES: routeNames.folder,
   ROUTES_BACKENDS: routeNames.backends,
+  ROUTES_PATHS: routeNames.paths,
+  ROUTES_SETTINGS: routeNames.settings,
   ROUTES_CERTIFICATES: routeNames.certificates,
 });
 

@@ -1,9 +1,8 @@
-import { serviceInputFields } from "@covey/agent/contract";
+import { httpsPortFields, serviceInputFields } from "@covey/agent/contract";
 import { attributes, sizeBetween } from "../../plugin";
 import { attributesOf } from "../defined/attributes";
-import { whole } from "../validators";
 
-const { listNested, number, single, string } = attributes;
+const { listNested, single, string } = attributes;
 
 /** All of them stand in one line of the configuration, which has at most 64 words. */
 const certificatesMax = 16;
@@ -42,18 +41,7 @@ export const httpsAttribute = single(
         description: "Your own certificates. The host that a client asks for chooses among them.",
       },
     ),
-    port: number({
-      optional: true,
-      default: 443,
-      validators: whole(1, 65535),
-      description: "Port for HTTPS.",
-    }),
-    http_port: number({
-      optional: true,
-      default: 80,
-      validators: whole(1, 65535),
-      description: "Port for plain HTTP, which redirects and answers the authority.",
-    }),
+    ...attributesOf(httpsPortFields),
   },
   {
     optional: true,

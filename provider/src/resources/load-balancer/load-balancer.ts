@@ -1,8 +1,15 @@
-import { type Claim, claimsOf, formatTime } from "@covey/agent/contract";
+import {
+  balancerEnv,
+  balancerFields,
+  type Claim,
+  claimsOf,
+  formatTime,
+} from "@covey/agent/contract";
 import { isUnknown, PluginError, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, OperationContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster, takeBack } from "../declared";
+import { modelOf } from "../defined/convert";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import {
@@ -16,11 +23,10 @@ import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
 import { contradictingEverywhere } from "../service/rules";
 import { isUnfinished } from "../service/unfinished";
 import { asService, fromService } from "./as-service";
-import { type Balancing, variables } from "./balancing";
+import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
 import { haproxyConfig } from "./haproxy-config";
-import { noOptions } from "./kept-attributes";
 import { readOwnCertificate } from "./own-certificates";
 import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
@@ -148,7 +154,7 @@ export function claimsOfBalancer(planned: LoadBalancerPlan): Claim[] {
     name: known.name,
     servesDomains: {},
     certificate: { domains: known.https?.domains ?? [] },
-    env: { [variables.attributes]: JSON.stringify({ listeners }) },
+    env: balancerEnv({ listeners }),
   });
 }
 
@@ -233,7 +239,8 @@ async function importLoadBalancer(
 
 /** The model before anything was read from the cluster. */
 const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
-  ...noOptions,
+  ...modelOf(balancerFields, {}, null),
+  error_alert: null,
   image: "",
   instances: 0,
   everywhere: null,
@@ -241,16 +248,6 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   cpus: 0,
   memory_mib: 0,
   listeners: [],
-  address: "node",
-  check: true,
-  max_servers: 0,
-  max_connections: 0,
-  connect_timeout_ms: 0,
-  client_timeout_ms: 0,
-  server_timeout_ms: 0,
-  keep_alive_timeout_ms: 0,
-  drain_ms: 0,
-  stats: null,
   stats_password: null,
   https: null,
   constraints: null,

@@ -44,7 +44,7 @@ sub from_hex { $_[0] =~ /^\w/ ? plain(pack "H*", $_[0]) : "-" }
 # The target is the backend, and the route of the domain as BACKEND/SERVICE. A rule's backend is
 # named SERVICE.MODE. A request that the listener has refused or redirected has no service.
 sub service_in {
-  return $_[0] =~ /^([^ .]+)\./ ? $1 : $_[0] =~ m{^(\S+) \1/(\S+)$} ? $2 : "-";
+  return $_[0] =~ /^([^ .]+)\./ ? $1 : $_[0] =~ m{^(\S+) \1/([^/ ]+)} ? $2 : "-";
 }
 
 sub time_of {
@@ -66,7 +66,7 @@ sub judge {
   $milli += $handshake_ms + $idle_ms if $idle_ms >= 0;
   ($second, $milli) = ($second + int($milli / 1000), sprintf "%03d", $milli % 1000);
   my $cause = $causes{$state} // $causes{substr $state, 0, 1} // "HAProxy ended it in the state $state";
-  $cause = "the service has no ready instance" if $status == 503 && $server eq "<NOSRV>" && $service ne "-";
+  $cause = "the service has no ready instance" if $status == 503 && $server =~ /^</ && $service ne "-";
   $cause = "the request was invalid, or its headers were too large (maxHeaderBytes)" if $is_unreadable;
   ($method, $path) = ("-", "-") if $method eq "<BADREQ>";
   $instance = "-" if $instance =~ /^-/;

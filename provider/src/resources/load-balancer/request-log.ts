@@ -1,5 +1,5 @@
 /** Gives each HTTP request an id, and passes its record to `request-log.pl`. */
-import { boundsMs, recent, reportsVariable } from "@covey/agent/contract";
+import { boundsMs, recent } from "@covey/agent/contract";
 import { withVariables } from "../../connection";
 import { type Balancing, variables } from "./balancing";
 import scripts from "./generated.json";
@@ -37,10 +37,13 @@ export function requestLogLines(balancing: Balancing): string[] {
   ];
 }
 
+export function reportsSocketOf(balancing: Balancing): string | undefined {
+  return logsRequests(balancing) && countsRequests(balancing) ? socket : undefined;
+}
+
 export function requestLogVariables(balancing: Balancing): Record<string, string> {
   if (!logsRequests(balancing)) return {};
   return {
-    ...(countsRequests(balancing) && { [reportsVariable]: socket }),
     [variables.requestLog]: withVariables(scripts["request-log"], {
       LOGGED: balancing.access_log ? "all" : "failed",
       SOCKET: socket,

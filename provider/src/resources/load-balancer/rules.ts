@@ -2,18 +2,15 @@
 import { backendName } from "./backends";
 import type { Listener, Rule } from "./balancing";
 import { requestedHost, word } from "./config-words";
-import { isRouted, lookUpLines, routedLine } from "./domains";
+import { isRouted, routedLine } from "./domains";
 import { guardingRule, guardsOf, isGuarded } from "./guards";
 
 /** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the one that takes the request. */
 export function matchLines(rules: readonly Rule[], servesDomains: boolean): string[] {
-  const acls = [
-    ...(servesDomains ? lookUpLines : []),
-    ...rules.flatMap((rule, index) => [
-      ...hostPatterns(rule).map((pattern) => `  acl rule-${index}-host ${pattern}`),
-      ...pathPatterns(rule).map((pattern) => `  acl rule-${index}-path ${pattern}`),
-    ]),
-  ];
+  const acls = rules.flatMap((rule, index) => [
+    ...hostPatterns(rule).map((pattern) => `  acl rule-${index}-host ${pattern}`),
+    ...pathPatterns(rule).map((pattern) => `  acl rule-${index}-path ${pattern}`),
+  ]);
   const guarded = rules.filter(isGuarded);
   if (guarded.length === 0) return acls;
   return [

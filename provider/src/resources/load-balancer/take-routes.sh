@@ -11,6 +11,8 @@ take_routes() {
   done
   rm -rf "$ROUTES"
   mv "$ROUTES.taken" "$ROUTES"
+  # An agent of 0.5.0 leaves neither.
+  touch "$ROUTES/$ROUTES_PATHS" "$ROUTES/$ROUTES_SETTINGS"
   # A certificate that HAProxy refuses must not keep it from serving the other domains.
   until said=$(haproxy -c "$@" 2>&1); do
     bad=$(echo "$said" | grep -o -m1 "$ROUTES/[0-9a-z]*[.]pem" | head -1)

@@ -1,4 +1,4 @@
-import { balancerAttributesVariable } from "@covey/agent/contract";
+import { balancerEnv } from "@covey/agent/contract";
 import { objectionTo, type Running } from "./closing-ports";
 
 const address = "10.0.0.1";
@@ -8,7 +8,7 @@ const hosted = { network: "host" };
 const balancer = {
   ...hosted,
   sharedPorts: [443, 8404],
-  env: { [balancerAttributesVariable]: JSON.stringify({ stats: { port: 8404 } }) },
+  env: balancerEnv({ stats: { port: 8404 } }),
 };
 const database = { ...hosted, sharedPorts: [5432], volumes: [{}] };
 

@@ -1,10 +1,5 @@
 /** Refuses to switch a living node's firewall on while outside clients may use a port that would close. */
-import {
-  balancerAttributesVariable,
-  chosenPortsOf,
-  defaultPorts,
-  listenersOf,
-} from "@covey/agent/contract";
+import { balancerOf, chosenPortsOf, defaultPorts, listenersOf } from "@covey/agent/contract";
 import type { ServiceView, TaskView } from "@covey/agent/contract";
 import { InstallError, optOut } from "../../connection";
 import type { Connection } from "../../connection";
@@ -165,12 +160,12 @@ function ownPortsOf(
 
 /** The shared ports of a service, and those that its programs choose. */
 function otherPortsOf(service: Spec, owner: string): Ports {
-  const { env, sharedPorts = [], publicSharedPorts = [], volumes = [], network } = service;
+  const { sharedPorts = [], publicSharedPorts = [], volumes = [], network } = service;
   // Data systems and load balancers fix these ports for the cluster's own clients.
-  const isFixed = volumes.length === 0 && !(balancerAttributesVariable in env);
+  const isFixed = volumes.length === 0 && !balancerOf(service);
   const chosen = network === "host" ? chosenPortsOf(service) : [];
   return {
-    open: [...publicSharedPorts, ...listenersOf(env, sharedPorts)],
+    open: [...publicSharedPorts, ...listenersOf(service, sharedPorts)],
     closed: [
       ...sharedPorts.map((port) => ({ ...single(port, owner), isFixed, isHosted: true })),
       ...chosen.map((choice) => {

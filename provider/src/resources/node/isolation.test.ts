@@ -1,4 +1,4 @@
-import { balancerAttributesVariable } from "@covey/agent/contract";
+import { balancerEnv } from "@covey/agent/contract";
 import { PluginError } from "../../plugin";
 import { hostDefaults } from "./defaults";
 import { type Living, refuseUnreportedIsolation } from "./isolation";
@@ -18,7 +18,7 @@ function cluster(...services: string[]): Living {
     services: rows.map(([name = "", , scope]) => ({
       name,
       scope,
-      env: name === "front" ? { [balancerAttributesVariable]: "{}" } : {},
+      env: name === "front" ? balancerEnv() : {},
     })),
     jobs: [{ name: "covey-backup", env: {} }],
     owners: Object.fromEntries(

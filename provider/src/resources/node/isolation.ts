@@ -1,5 +1,5 @@
 /** Refuses to isolate the scopes of a living cluster unasked, because they may call each other. */
-import { balancerAttributesVariable, defaultIsolation, scopeKeyOf } from "@covey/agent/contract";
+import { balancerOf, defaultIsolation, scopeKeyOf } from "@covey/agent/contract";
 import type { JobView, OwnersView, ServiceView } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
 import { askAround } from "./ask-around";
@@ -50,7 +50,7 @@ function isOpenAndAlive(node: NodeModel | undefined): node is NodeModel {
 
 /** Every scope reaches the load balancers. Covey's own jobs have no owner, and are not isolated. */
 function scopesIn({ services, jobs, owners }: Living): string[] {
-  const apps = services.filter(({ env }) => !(balancerAttributesVariable in env));
+  const apps = services.filter((one) => !balancerOf(one));
   const keysOf = (kind: string, things: readonly Thing[]): string[] =>
     things.flatMap(({ name, scope }) => {
       const stack = owners[`${kind}/${name}`]?.stack;

@@ -1,5 +1,5 @@
 /** A domain leads to one service. These are the refusals of a second. */
-import { type Claim, clashes, type Owner } from "@covey/agent/contract";
+import { type Claim, clashes, type Owner, placeOf } from "@covey/agent/contract";
 import { PluginError, type ResourceContext } from "../../plugin";
 import type { ProviderData } from "../provider-data";
 import type { Stack } from "./stack";
@@ -13,8 +13,8 @@ function claimsIn({ claims }: ThingType, model: Model | undefined): readonly Cla
 
 /** The domains that the change from `prior` adds. */
 export function newClaims(type: ThingType, planned: Model, prior?: Model): Claim[] {
-  const before = new Set(claimsIn(type, prior).map(({ domain }) => domain));
-  return claimsIn(type, planned).filter(({ domain }) => !before.has(domain));
+  const before = new Set(claimsIn(type, prior).map(placeOf));
+  return claimsIn(type, planned).filter((claim) => !before.has(placeOf(claim)));
 }
 
 /** @throws PluginError if this plan has given one of the domains to another service */
@@ -26,11 +26,11 @@ export function refuseSecondClaim(
   // A load balancer of the same program may take some paths of a service's domain.
   for (const claim of claimsIn(type, planned).filter(({ leadsTo }) => !leadsTo)) {
     const { claims } = providerData.plan.in(planned["cluster"]);
-    const first = claims.get(claim.domain) ?? claim;
-    claims.set(claim.domain, first);
+    const first = claims.get(placeOf(claim)) ?? claim;
+    claims.set(placeOf(claim), first);
     if (clashes(first, claim))
       throw new PluginError(
-        `Two services have the domain ${claim.domain}`,
+        `Two services have the domain ${placeOf(claim)}`,
         `Services '${first.service}' and '${claim.service}' both have it in their domains, and a domain leads to one service: give one of them another domain.`,
         ["domains"],
       );

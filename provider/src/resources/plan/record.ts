@@ -47,10 +47,10 @@ export class ClusterPlan implements PlanPart {
   readonly lists = new Map<object, Promise<ReadonlyMap<string, unknown>>>();
   /** The APIs of the nodes whose refresh has begun. */
   readonly readApis = new Set<string>();
-  /** By domain: the service that this plan has given it to. */
+  /** By domain and path: the service that this plan has given it to. */
   readonly claims = new Map<string, Claim>();
   /** The domains of each service that this apply is removing. */
-  readonly removing = new Map<string, readonly string[]>();
+  readonly removing = new Map<string, readonly Claim[]>();
   /** The things that this apply has begun to create, as `KIND/NAME`. */
   readonly created = new Set<string>();
   /** By the node's name, in the order of the plan. */

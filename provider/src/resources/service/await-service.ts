@@ -102,7 +102,7 @@ function unpublishedOf({ certificate, routes }: ServiceView) {
   const ofRoutes = routes?.isServed === false && {
     what: "a load balancer",
     problem: routes.problem,
-    otherwise: "not every instance of the load balancers serves its domains yet",
+    otherwise: routes.lag ?? "not every instance of the load balancers serves its domains yet",
   };
   if (!certificate || (certificate.delivered && certificate.problem === undefined)) return ofRoutes;
   const { problem } = certificate;

@@ -1,5 +1,5 @@
 /** The `domains` of a service in a plan, and their move to another service in an apply. */
-import { type Claim, claimsOf, endsAtOnce, type ServiceView } from "@covey/agent/contract";
+import { type Claim, claimsOf, endsAtOnce, placeOf, type ServiceView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { isUnknown, PluginError, type ResourceContext } from "../../plugin";
 import { accessOf, withCluster } from "../cluster-client";
@@ -23,9 +23,24 @@ const pollMs = 250;
 /** The deploy of the next service gives up after this many failures, so the hand-over does too. */
 const failuresMax = 3;
 
-export function claimsOfService({ name, domains }: ServicePlan): Claim[] {
-  if (isUnknown(name) || isUnknown(domains) || domains === null) return [];
-  return claimsOf({ name, domains: domains.filter((one) => typeof one === "string") });
+type Claiming = Pick<ServicePlan, "name" | "domains" | "path" | "redirect_from">;
+
+export function claimsOfService({ name, domains, path, redirect_from: from }: Claiming): Claim[] {
+  if (isUnknown(name) || isUnknown(path)) return [];
+  const known = (hosts: Claiming["domains"]): string[] =>
+    isUnknown(hosts) ? [] : (hosts ?? []).filter((one) => typeof one === "string");
+  return claimsOf({
+    name,
+    domains: known(domains),
+    path: path ?? undefined,
+    redirectFrom: known(from),
+  });
+}
+
+/** Whether the program gives one of the service's domains to another service. */
+export function hasHeir({ providerData }: Context, state: ServiceModel): boolean {
+  const heirs = claimsOfService(state).map((claim) => providerData.domains?.[placeOf(claim)]);
+  return heirs.some((heir) => heir !== undefined && heir !== state.name);
 }
 
 type Context = Pick<ResourceContext<ProviderData>, "providerData">;
@@ -38,7 +53,7 @@ export async function removeAfterHandOver(
   remove: () => Promise<void>,
 ): Promise<void> {
   const { removing } = context.providerData.plan.in(state.cluster);
-  removing.set(state.name, state.domains ?? []);
+  removing.set(state.name, claimsOfService(state));
   try {
     await handOverDomains(context, state, null, deadline);
     await remove();
@@ -55,14 +70,15 @@ export async function removeAfterHandOver(
 export async function handOverDomains(
   { providerData }: Context,
   state: ServiceModel,
-  kept: ServiceModel["domains"],
+  next: ServiceModel | null,
   deadline: Deadline,
 ): Promise<void> {
-  const had = state.domains ?? [];
-  const leaving = had.filter((domain) => !kept?.includes(domain));
+  const had = claimsOfService(state).map(placeOf);
+  const kept = next ? claimsOfService(next).map(placeOf) : [];
+  const leaving = had.filter((place) => !kept.includes(place));
   // The other service may wait for this one's volume.
   if (leaving.length === 0 || endsAtOnce(state)) return;
-  const gains = (kept ?? []).some((domain) => !had.includes(domain));
+  const gains = kept.some((place) => !had.includes(place));
   const move = { name: state.name, leaving, gains, apply: providerData.plan.in(state.cluster) };
   await withCluster(accessOf(state.cluster), (client) => awaitHeirs(client, move, deadline));
 }
@@ -116,16 +132,14 @@ async function unreadyHeir(client: CoveyClient, move: Move): Promise<Heir | unde
 /** The other services that have one of the domains, or get it in this apply. */
 async function heirsOf(client: CoveyClient, move: Move): Promise<Heir[]> {
   const { name, leaving, gains, apply } = move;
-  const isHeir = ({ domain, service, leadsTo }: Claim): boolean =>
-    leaving.includes(domain) && service !== name && !leadsTo;
+  const isHeir = (claim: Claim): boolean =>
+    leaving.includes(placeOf(claim)) && claim.service !== name && !claim.leadsTo;
   const stored = (await client.domains()).filter(isHeir);
-  const removed = [...apply.removing]
-    .flatMap(([service, domains]) => claimsOf({ name: service, domains }))
-    .filter(isHeir);
+  const removed = [...apply.removing.values()].flat().filter(isHeir);
   // Terraform plans a service again when it begins it. Two that swap domains would wait for each other.
   const unstored = (gains ? [] : [...apply.claims.values()])
     .filter(isHeir)
-    .filter(({ domain }) => !stored.some((one) => one.domain === domain));
+    .filter((claim) => !stored.some((one) => placeOf(one) === placeOf(claim)));
   return [
     ...removed.map((one) => ({ ...one, state: "removed" }) as const),
     ...unstored.map((one) => ({ ...one, state: "unstored" }) as const),

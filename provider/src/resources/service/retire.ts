@@ -16,14 +16,17 @@ const inUseForMs = 120_000;
 export async function retire(
   service: Declared<ServiceView>,
   context: OperationContext,
-  state: Place,
+  state: Place & { readonly hasHeir?: boolean },
   deadline: Deadline,
 ): Promise<void> {
   let users: readonly string[] = [];
   const retiring: Declared<ServiceView> = {
     ...service,
     async remove(client, name) {
-      ({ users } = await onceUnused(() => client.retireService(name), deadline));
+      ({ users } = await onceUnused(
+        () => client.retireService(name, { hasHeir: state.hasHeir }),
+        deadline,
+      ));
     },
     tasks: (client, name, call) =>
       users.length > 0 ? Promise.resolve([]) : client.tasks(name, call),

@@ -1,5 +1,6 @@
 import {
   domainProblems,
+  siteFields,
   everywhereProblems,
   provisionLimits,
   scaleProblems,
@@ -7,6 +8,7 @@ import {
 import { custom, isUnknown } from "../../plugin";
 import type { Problem, Validator } from "../../plugin";
 import { allKnown } from "../known";
+import { snakeCase } from "../defined/names";
 
 /** Any value may be unknown, and so may an object in a list. */
 type Fields = Readonly<Record<string, unknown>>;
@@ -113,15 +115,18 @@ export const asksItsOwnPorts: Validator<Fields> = custom(
 /** The cluster would refuse such domains, too, but only during the apply. */
 export const domainsHavePort: Validator<Fields> = custom(
   "`domains` need a first port for TCP, and no `certificate`",
-  ({ domains, certificate, ports, shared_ports: sharedPorts }) => {
-    const given = { domains, certificate, ports, sharedPorts };
-    if (!domains || !allKnown(given)) return undefined;
+  ({ certificate, ports, shared_ports: sharedPorts, ...service }) => {
+    const site = Object.keys(siteFields).map(
+      (name) => [name, service[snakeCase(name)] ?? null] as const,
+    );
+    const given = { ...Object.fromEntries(site), certificate, ports, sharedPorts };
+    if (!allKnown(given)) return undefined;
     const known = withoutNulls(given) as Parameters<typeof domainProblems>[0];
     const protocols = ((ports ?? []) as Fields[]).map(({ protocol }) => ({
       protocol: protocol === "udp" ? "udp" : "tcp",
     }));
     return domainProblems({ ...known, ports: protocols }).map(({ path, message }) => ({
-      path,
+      path: [snakeCase(String(path[0]))],
       rule: "Must be servable by a load balancer",
       problem: message,
     }));

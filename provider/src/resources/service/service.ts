@@ -5,7 +5,7 @@ import { declaredId, findToImport, followCluster } from "../declared";
 import type { ProviderData } from "../provider-data";
 import { refuseIfUnfit } from "./ask-instance";
 import { warnOfOtherProcessors } from "./default-images";
-import { handOverDomains, removeAfterHandOver } from "./domains";
+import { handOverDomains, hasHeir, removeAfterHandOver } from "./domains";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfInterruptions } from "./interruptions";
@@ -45,14 +45,19 @@ export const serviceResource = withProviderData<ProviderData>().resource({
 
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
-    await handOverDomains(context, state, plan.domains, deadline);
+    await handOverDomains(context, state, plan, deadline);
     await followCluster(service, context, { plan, state, deadline });
     return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
   delete: (context, state) =>
     removeAfterHandOver(context, state, deadlineOf(context, state, "delete"), () =>
-      retire(service, context, state, deadlineOf(context, state, "delete")),
+      retire(
+        service,
+        context,
+        { ...state, hasHeir: hasHeir(context, state) },
+        deadlineOf(context, state, "delete"),
+      ),
     ),
 
   async import(context, name) {

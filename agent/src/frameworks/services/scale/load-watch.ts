@@ -1,4 +1,5 @@
 import { errorMessage } from "../../../model/error-message";
+import { grouped } from "../../../model/groups";
 import type { LoadSource } from "../../../model/scale";
 import type { ServiceSpec } from "../../../model/service";
 import type { FrameworkHost } from "../../../ports/framework";
@@ -7,7 +8,8 @@ import { isReady } from "../../kit/known-task";
 import { logIfUnexpected } from "../../kit/unexpected";
 import { type Balancer, figuresOf } from "../versions/canary-watch";
 import type { Instance } from "../state/instance";
-import { type OpenRequests, Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
+import { Counters, readRows, type Row } from "../traffic/counters";
+import { Rates, readReport, withStreams } from "./figures";
 import type { Reading } from "./scaler";
 import { StandIns } from "./stand-ins";
 
@@ -55,7 +57,13 @@ export class LoadWatch {
     for (const name of names) {
       if (this.watched.has(name)) continue;
       this.watched.add(name);
-      const memory = { rates: new Rates(), standIns: new StandIns(), open: new Map(), turn: 0 };
+      const memory = {
+        rates: new Rates(),
+        counters: new Counters(),
+        standIns: new StandIns(),
+        open: new Map(),
+        turn: 0,
+      };
       this.later(name, memory, everyMs.requests);
     }
   }
@@ -91,14 +99,16 @@ export class LoadWatch {
     return source.kind === "cpu" ? this.processors(spec, memory) : this.requests(spec.name, memory);
   }
 
-  private async requests(name: string, { rates }: Memory): Promise<Read> {
+  private async requests(name: string, { counters }: Memory): Promise<Read> {
     const parts = await Promise.all(
       this.sight.balancers().map(async (balancer): Promise<Reading[]> => {
         const { taskId, node } = balancer.instance;
         try {
-          const { totals, atMs } = await this.figuresFrom(balancer);
-          const total = totals.get(name);
-          return total === undefined ? [] : [counted(rates.of(taskId, total, atMs))];
+          const { rows, atMs } = await this.figuresFrom(balancer);
+          const backends = rows.get(name)?.filter(({ server }) => server === undefined) ?? [];
+          const grown = counters.take(taskId, backends, atMs).filter(({ tookMs }) => tookMs > 0);
+          const rates = grown.map(({ requests, tookMs }) => counted((requests * 1000) / tookMs));
+          return grown.length < backends.length ? [...rates, counted(undefined)] : rates;
         } catch (error) {
           return [silent(`the load balancer on ${node} gives no figures: ${errorMessage(error)}`)];
         }
@@ -112,7 +122,7 @@ export class LoadWatch {
     const answers = this.sight.balancers().map(async (balancer) => {
       const { taskId } = balancer.instance;
       const open = await this.inTime(this.figuresFrom(balancer), streamsWithinMs).then(
-        (figures) => figures.open.get(name),
+        (figures) => figures.rows.get(name),
         (error: unknown) => {
           logIfUnexpected(this.host, "counting open streams", error);
           return memory.open.get(taskId);
@@ -130,8 +140,7 @@ export class LoadWatch {
       this.asked.get(taskId) ??
       this.inTime(figuresOf(this.host, balancer))
         .then((csv) => ({
-          totals: readTotals(csv),
-          open: readOpen(csv),
+          rows: grouped(readRows(csv), ({ service }) => service),
           atMs: this.host.clock.nowMs(),
         }))
         .finally(() => this.asked.delete(taskId));
@@ -218,16 +227,16 @@ export class LoadWatch {
 
 /** One answer of a load balancer, by service. */
 interface Figures {
-  readonly totals: ReadonlyMap<string, number>;
-  readonly open: ReadonlyMap<string, readonly OpenRequests[]>;
+  readonly rows: ReadonlyMap<string, readonly Row[]>;
   readonly atMs: number;
 }
 
 interface Memory {
   readonly rates: Rates;
+  readonly counters: Counters;
   readonly standIns: StandIns;
   /** By the task of each load balancer: its last answer. */
-  open: ReadonlyMap<string, readonly OpenRequests[]>;
+  open: ReadonlyMap<string, readonly Row[]>;
   /** Chooses the instance that reports. */
   turn: number;
 }

@@ -1,7 +1,8 @@
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { taskSpec } from "../../../../test/samples/specs";
 import { launched } from "../state/instance";
-import { Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
+import { readRows } from "../traffic/counters";
+import { Rates, readReport, withStreams } from "./figures";
 import { Scaler, streamsEndWithinMs } from "./scaler";
 import { StandIns } from "./stand-ins";
 
@@ -94,11 +95,11 @@ describe("figures", () => {
     ["as many, and a stream at another load balancer", ["80,1000,100", "1,0,0"], true],
   ])("tells whether a server with %s may have streams", (_what, rows, has) => {
     const lines = [
-      "# pxname,svname,addr,scur,rate,rtime",
-      ...rows.map((row) => `shop.http.roundrobin,shop-1,10.0.0.3:31004,${row}`),
-      "shop.http.roundrobin,BACKEND,,99,0,0",
+      "# pxname,svname,addr,scur,rate,rtime,stot",
+      ...rows.map((row) => `shop.http.roundrobin,shop-1,10.0.0.3:31004,${row},0`),
+      "shop.http.roundrobin,BACKEND,,99,0,0,0",
     ];
-    const open = readOpen(lines.join("\n")).get("shop") ?? [];
+    const open = readRows(lines.join("\n"));
     expect(withStreams(open)).toEqual(has ? ["10.0.0.3:31004"] : []);
   });
 
@@ -122,24 +123,6 @@ describe("figures", () => {
     '{"load":1,"idle":[1]}',
   ])("refuses the report %j", (text) => {
     expect(() => readReport(text)).toThrow("must give a number");
-  });
-
-  it("adds up the backends of a service, or its servers behind domains, and nothing else", () => {
-    const rows = [
-      "shop.http.roundrobin,BACKEND,5",
-      "shop.http2.source,BACKEND,2",
-      "shop.http.roundrobin,shop-1,5",
-      "figures,BACKEND,9",
-      "route-1,BACKEND,90",
-      "route-1,blog:10.0.0.1:31000,3",
-      "route-1,blog:10.0.0.2:31000,1",
-      "shop-admin.tcp.leastconn,BACKEND,1",
-    ];
-    expect([...readTotals(["# pxname,svname,stot", ...rows, ""].join("\n"))]).toEqual([
-      ["shop", 7],
-      ["blog", 4],
-      ["shop-admin", 1],
-    ]);
   });
 
   it("takes no rate from a counter that is new, or has restarted", () => {

@@ -3,7 +3,8 @@ import type { Timer } from "../../../ports/clock";
 import type { FrameworkHost } from "../../../ports/framework";
 import { tolerate } from "../../kit/unexpected";
 import type { Instance } from "../state/instance";
-import { compareTraffic, readServers, Traffic } from "./traffic";
+import { readRows } from "../traffic/counters";
+import { compareTraffic, Traffic } from "./canary-traffic";
 
 const everyMs = 1000;
 
@@ -38,7 +39,7 @@ export class CanaryWatch {
   private seen = new Map<string, Traffic>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "after" | "readUrl" | "addressOf" | "log">,
+    private readonly host: Pick<FrameworkHost, "after" | "clock" | "readUrl" | "addressOf" | "log">,
     private readonly sight: Sight,
   ) {}
 
@@ -69,7 +70,7 @@ export class CanaryWatch {
   ): void {
     const traffic = this.seen.get(keyOf(canary));
     if (!traffic) return;
-    for (const { task, servers } of figures) traffic.take(task, servers);
+    for (const { task, rows } of figures) traffic.take(task, rows, this.host.clock.nowMs());
     const isNew = (one: Instance): boolean => one.version === canary.version;
     const fresh = this.serversOf(canary.instances.filter(isNew));
     const old = this.serversOf(canary.instances.filter((one) => !isNew(one)));
@@ -82,7 +83,7 @@ export class CanaryWatch {
     const csv = await figuresOf(this.host, balancer).catch(
       tolerate(this.host, "reading a load balancer's figures"),
     );
-    return { task: balancer.instance.taskId, servers: readServers(csv ?? "") };
+    return { task: balancer.instance.taskId, rows: readRows(csv ?? "") };
   }
 
   private serversOf(instances: readonly Instance[]): Set<string> {

@@ -1,7 +1,7 @@
 import type { ServiceVersionView } from "../../../contract/index";
 import { needsNewContainers } from "../../../model/definition/field";
 import { readStored } from "../../../model/definition/read";
-import { serviceFields, type ServiceSpec } from "../../../model/service";
+import { serviceFields, type ServiceSpec, withoutSecrets } from "../../../model/service";
 import type { Timer } from "../../../ports/clock";
 import { recordLimits } from "../../../ports/framework";
 import { type RecordHost, RecordReader, readTexts } from "../../kit/record-reader";
@@ -90,7 +90,7 @@ export class History {
   /** Newest first. The provision is left out, because it holds secrets. */
   async definitions(name: string): Promise<Omit<ServiceSpec, "provision">[]> {
     const entries = (await this.entries(name)).filter((one) => one !== undefined);
-    return entries.map(({ spec: { provision: _provision, ...open } }) => open);
+    return entries.map(({ spec: { provision: _provision, ...open } }) => withoutSecrets(open));
   }
 
   /** The service is no longer wanted. */

@@ -20,11 +20,17 @@ export class SpecWriter {
   put(wanted: ServiceSpec, { endsFormer = false } = {}): Promise<void> {
     // A definition that a rollback brings back may be older than these facts, or have ones that are gone.
     const stored = this.host.desired().services[wanted.name];
-    const { retired: _retired, formerSecrets: _former, ...rest } = wanted;
+    const {
+      retired: _retired,
+      maintenance: _maintenance,
+      formerSecrets: _former,
+      ...rest
+    } = wanted;
     const formerSecrets = endsFormer ? [] : formerSecretsOf(stored, wanted);
     const spec = {
       ...rest,
       ...(stored?.retired && { retired: true }),
+      ...(stored?.maintenance && wanted.domains && { maintenance: true }),
       ...(formerSecrets.length > 0 && { formerSecrets }),
     };
     return this.write(spec.name, { kind: "put-service", spec });

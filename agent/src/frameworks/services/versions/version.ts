@@ -2,11 +2,12 @@ import { updatesForPort } from "../../../model/awaited-port";
 import { containerParts } from "../../../model/definition/field";
 import { usualReplaceAfterMs } from "../../../model/task/health";
 import { shownProvision } from "../../../model/task/provision";
-import { serviceFields, type ServiceSpec } from "../../../model/service";
+import { serviceFields, type ServiceSpec, withoutSecrets } from "../../../model/service";
 import type { TaskTerms } from "../../../model/task/task";
 import { termsOf } from "../../../model/task/task";
 import { limitsOf } from "../../../model/task/usual-limits";
 import { canonicalJson, fingerprint } from "../../../model/fingerprint";
+import { type Site, siteFields } from "../../../model/site";
 
 const versions = new WeakMap<ServiceSpec, string>();
 /** A new master keeps the definitions of its copy, and compares all with the store's at each write. */
@@ -22,9 +23,10 @@ export function specVersion(spec: ServiceSpec): string {
   const known = versions.get(spec);
   if (known !== undefined) return known;
   const provision = shownProvision(spec.provision);
-  // A master of 0.5.0 does not know `scratch` and `keepsFormer`, and must find the same version.
-  const uncounted = { instances: undefined, scratch: undefined, keepsFormer: undefined };
-  const version = fingerprint({ ...asWritten(spec), ...checksOf(spec), provision, ...uncounted });
+  // A master of 0.5.0 does not know these, and must find the same version.
+  const newer = { scratch: undefined, keepsFormer: undefined, errorAlert: undefined };
+  const open = { ...withoutSecrets(asWritten(spec)), ...checksOf(spec), provision };
+  const version = fingerprint({ ...open, instances: undefined, ...newer });
   versions.set(spec, version);
   return version;
 }
@@ -45,6 +47,7 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
     imageBuild: _build,
     marathon: _app,
     retired: _retired,
+    maintenance: _maintenance,
     formerSecrets: _former,
     ...written
   } = spec;
@@ -53,9 +56,14 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
 
 /** The next definition with the master's facts about the one before, as far as they still hold. */
 export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
-  const { imageBuild, formerSecrets } = before;
+  const { imageBuild, formerSecrets, maintenance } = before;
   const isSameVersion = imageBuild && specVersion(before) === specVersion(next);
-  return { ...next, ...(isSameVersion && { imageBuild }), ...(formerSecrets && { formerSecrets }) };
+  return {
+    ...next,
+    ...(isSameVersion && { imageBuild }),
+    ...(formerSecrets && { formerSecrets }),
+    ...(maintenance && { maintenance }),
+  };
 }
 
 /**
@@ -70,10 +78,15 @@ export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceS
   return same ? next : { ...next, version };
 }
 
-/** An earlier definition for a rollback. Its own domains may belong to another service by now. */
-export function withDomainsOf({ domains }: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
-  if (canonicalJson(domains ?? []) === canonicalJson(earlier.domains ?? [])) return earlier;
-  return { ...earlier, domains, version: specVersion(earlier) };
+/**
+ * An earlier definition for a rollback. Its own domains may belong to another service by now, and
+ * it may lack the password that guards the present ones.
+ */
+export function withDomainsOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
+  const names = Object.keys(siteFields) as (keyof Site)[];
+  const site = Object.fromEntries(names.map((name) => [name, present[name]]));
+  const next = { ...earlier, ...site };
+  return sameSpec(next, earlier) ? earlier : { ...next, version: specVersion(earlier) };
 }
 
 export function sameContainers(a: ServiceSpec, b: ServiceSpec): boolean {

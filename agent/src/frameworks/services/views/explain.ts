@@ -23,6 +23,7 @@ import { lacksRoom, type ServiceState } from "../state/service-state";
 import { refusalView, stopSentence, type Stops } from "../state/stops";
 import { asWritten } from "../versions/version";
 import { unreadySentence } from "./unready";
+import { withoutSecrets } from "../../../model/service";
 
 /** The master's contribution to a view of a service. */
 export interface KernelView {
@@ -56,7 +57,7 @@ export function viewService(input: ViewInput): ServiceView {
   return {
     // The view has the version beside the spec.
     spec: {
-      ...asWritten(service.spec),
+      ...withoutSecrets(asWritten(service.spec)),
       provision: shownProvision(service.spec.provision),
     },
     version: service.version,

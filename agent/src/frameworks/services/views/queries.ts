@@ -1,5 +1,5 @@
 import type { DryRunView, ServiceView, Supply, WhyView } from "../../../contract/index";
-import { balancerStatus } from "../../../model/rollout";
+import { balancerOf } from "../../../model/balancer/balancer";
 import type { ServiceSpec } from "../../../model/service";
 import type { Instant } from "../../../ports/framework";
 import { isDying, isLostSight, isReady } from "../../kit/known-task";
@@ -103,10 +103,10 @@ export class ServiceQueries {
 
   /** Instances of load balancers, which know how many requests to each server fail. */
   balancers(): Balancer[] {
-    return [...this.state.services.values()].flatMap(({ spec: { name, env } }) => {
-      const token = env[balancerStatus.tokenVariable];
+    return [...this.state.services.values()].flatMap(({ spec }) => {
+      const token = balancerOf(spec)?.statusToken;
       if (token === undefined) return [];
-      return this.atWork(name).map((instance) => ({ instance, token }));
+      return this.atWork(spec.name).map((instance) => ({ instance, token }));
     });
   }
 

@@ -1,5 +1,6 @@
 import { errorMessage } from "../../../model/error-message";
-import { reportsVariable, type RequestReport } from "../../../model/requests";
+import { balancerOf } from "../../../model/balancer/balancer";
+import type { RequestReport } from "../../../model/requests";
 import { serviceOf } from "../../../model/task/output-copies";
 import { isTerminal, type TaskRecord } from "../../../model/task/task";
 import type { FollowReports } from "../../../ports/balancer";
@@ -27,7 +28,7 @@ export class ReportListener {
 
   heard({ spec, status: { state } }: TaskRecord): void {
     const [balancer, known] = [serviceOf(spec), this.followed.get(spec.id)];
-    if (balancer === undefined || !(reportsVariable in spec.env)) return;
+    if (balancer === undefined || balancerOf(spec)?.reportsSocket === undefined) return;
     // The last report may come after the news of the end.
     if (known) known.isWanted &&= !isTerminal(state);
     else if (state === "TASK_RUNNING" || state === "TASK_KILLING")

@@ -3,7 +3,8 @@ import { HistoryBench } from "../../../../test/benches/history-bench";
 import { silentLog } from "../../../../test/fakes/silent-log";
 import { createMetrics } from "../../../adapters/metrics/metrics";
 import { serviceMetrics, serviceSamples } from "../../../api/metrics/index";
-import { boundsMs, quantileMs, reportsVariable } from "../../../model/requests";
+import { balancerEnv } from "../../../model/balancer/balancer";
+import { boundsMs, quantileMs } from "../../../model/requests";
 import { rowOf, talliesIn } from "./request-rows";
 
 type Machine = HistoryBench["n1"];
@@ -23,7 +24,7 @@ beforeEach(() => {
 });
 
 const balancerOn = (node: Machine, id = "front.v1.a") =>
-  node.run(id, { env: { [reportsVariable]: "" } });
+  node.run(id, { env: balancerEnv({}, { reportsSocket: "" }) });
 
 /** Each load balancer reports `ten` every ten seconds. */
 async function serve(seconds: number, ...balancers: ReturnType<Machine["run"]>[]): Promise<void> {

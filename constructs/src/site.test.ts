@@ -1,0 +1,41 @@
+import { TerraformStack, Testing } from "cdktf";
+import { Cluster } from "./cluster";
+
+let stack: TerraformStack;
+let cluster: Cluster;
+
+beforeEach(() => {
+  stack = new TerraformStack(Testing.app(), "shop");
+  cluster = new Cluster(stack, "shop", { voters: 1 });
+});
+
+it("tells the provider which service has each domain and path", () => {
+  const common = { image: "web", port: 80, domains: ["Shop.example.org"] };
+  const web = cluster.addService("web", { ...common, redirectFrom: ["https://WWW.example.org/"] });
+  cluster.addService("blog", { ...common, path: "/blog/" });
+  cluster.addService("late", { ...common, domains: [web.resource.id] });
+  expect(web.resource.redirectFromInput).toEqual(["www.example.org"]);
+  expect(JSON.parse(Testing.synth(stack))).toHaveProperty("provider.covey", [
+    { domains: { "shop.example.org": "web", "shop.example.org/blog": "blog" } },
+  ]);
+});
+
+it("takes no file's name for the page", () => {
+  const props = { image: "web", port: 80, domains: ["a.example"], unavailablePage: "./503.html" };
+  expect(() => cluster.addService("web", props)).toThrow('readFileSync("./503.html", "utf8")');
+});
+
+it("leads a listener and a rule to a port of the service, which must exist", () => {
+  const ports = ["main", "admin"].map((name, at) => ({ name, containerPort: 80 + at }));
+  const service = cluster.addService("web", { image: "web", ports });
+  const add = (name: string, servicePort: string) =>
+    cluster.addLoadBalancer(name, {
+      listeners: [
+        { port: 80, service, servicePort, rules: [{ path: "/a", service, servicePort: "main" }] },
+      ],
+    });
+  expect(add("front", "admin").resource.listenersInput).toMatchObject([
+    { service: "web--admin", rules: [{ service: "web" }] },
+  ]);
+  expect(() => add("other", "metrics")).toThrow("choose one of: main, admin");
+});
