@@ -26,7 +26,7 @@ it("takes no file's name for the page", () => {
 });
 
 it("leads a listener and a rule to a port of the service, which must exist", () => {
-  const ports = ["main", "admin"].map((name, at) => ({ name, containerPort: 80 + at }));
+  const ports = ["main", "admin"].map((name, at) => ({ name, port: 80 + at }));
   const service = cluster.addService("web", { image: "web", ports });
   const add = (name: string, servicePort: string) =>
     cluster.addLoadBalancer(name, {
