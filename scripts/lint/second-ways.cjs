@@ -70,7 +70,7 @@ module.exports = {
     files: product,
     ignores: [unitTests, "agent/src/model/balancer/balancer.ts"],
     selectors: [
-      textWith("COVEY_(LOAD_BALANCER|STATUS_TOKEN)|HAPROXY_(ROUTE_OPTIONS|REPORTS_SOCKET)"),
+      ":matches(Literal[value=/^(COVEY_(LOAD_BALANCER|STATUS_TOKEN)|HAPROXY_(ROUTE_OPTIONS|REPORTS_SOCKET))$/], Identifier[name=/^(COVEY_(LOAD_BALANCER|STATUS_TOKEN)|HAPROXY_(ROUTE_OPTIONS|REPORTS_SOCKET))$/])",
       "MemberExpression[computed=true][property.object.name=balancerVariables]",
       "BinaryExpression[operator=in][left.object.name=balancerVariables]",
     ],

@@ -50,7 +50,8 @@ export class MemoryHaproxy implements BalancerLine {
       if (keyword === "backend") backend = name;
       else if (keyword === "server") this.servers.set(`${backend}/${name}`, true);
     for (const file of [routeNames.hosts, routeNames.paths, routeNames.settings])
-      for (const [key = "", value] of rows(file)) if (value) this.mapOf(file).set(key, value);
+      for (const entry of rows(file).filter((row) => row.length === 2))
+        this.mapOf(file).set(...(entry as [string, string]));
     for (const [file = "", domain] of rows(routeNames.certificates)) {
       if (!domain) continue;
       this.stored.set(file, files[file.slice(routeNames.folder.length + 1)] ?? "");

@@ -333,11 +333,10 @@ interface Seen {
 }
 
 function urlOf({ domain, path = "/" }: Claim, balancer: ServiceSpec): string {
-  const { https, listeners = [] } = balancerOf(balancer)?.settings ?? {};
-  const isSecure = balancer.servesDomains?.https === true;
-  const port = isSecure
-    ? (https?.port ?? 443)
-    : (listeners.find(({ mode }) => mode === "http")?.port ?? 80);
-  const isUsual = port === (isSecure ? 443 : 80);
-  return `${isSecure ? "https" : "http"}://${domain}${isUsual ? "" : `:${port}`}${path}`;
+  const { https, listeners } = balancerOf(balancer)?.settings ?? {};
+  const [scheme, port] = balancer.servesDomains?.https
+    ? ["https", https?.port]
+    : ["http", listeners?.find(({ mode }) => mode === "http")?.port];
+  const isUsual = port === undefined || ["https:443", "http:80"].includes(`${scheme}:${port}`);
+  return `${scheme}://${domain}${isUsual ? "" : `:${port}`}${path}`;
 }

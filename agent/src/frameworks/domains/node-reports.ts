@@ -2,6 +2,7 @@ import { balancerStatus } from "../../model/rollout";
 import type { RouteQuestion } from "../../model/routes";
 import type { TaskSpec } from "../../model/task/task";
 import type { FrameworkHost } from "../../ports/framework";
+import { tolerate } from "../kit/unexpected";
 
 const lookEveryMs = 2000;
 
@@ -26,7 +27,10 @@ export class NodeReports {
   private isDue = false;
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "after" | "master" | "addressOf" | "readUrl">,
+    private readonly host: Pick<
+      FrameworkHost,
+      "after" | "master" | "addressOf" | "readUrl" | "log"
+    >,
   ) {}
 
   take(said: NodeReport, { ports }: TaskSpec): void {
@@ -64,12 +68,12 @@ export class NodeReports {
   }
 
   private async probe(key: string, entry: Entry): Promise<void> {
-    const answers = await this.host.readUrl(entry.statusUrl).then(
-      () => true,
-      () => false,
-    );
+    const answer = await this.host
+      .readUrl(entry.statusUrl)
+      .catch(tolerate(this.host, "asking a load balancer without an agent"));
     if (this.entries.get(key) !== entry) return;
-    if (answers) this.entries.set(key, { ...entry, said: { ...entry.said, isOrphan: true } });
+    if (answer !== undefined)
+      this.entries.set(key, { ...entry, said: { ...entry.said, isOrphan: true } });
     else this.entries.delete(key);
   }
 }

@@ -160,7 +160,7 @@ describe("a service that a deploy renames", () => {
 
 describe("a load balancer whose agent is silent", () => {
   async function deployWithout(answers: boolean): Promise<void> {
-    const { read } = site.cluster.notifier;
+    const read = site.cluster.notifier.read.bind(site.cluster.notifier);
     site.cluster.notifier.read = (url) =>
       url.endsWith("/healthz") && !answers ? Promise.reject(new Error("dead")) : read(url);
     await site.put("shop", { domains });

@@ -3,7 +3,7 @@ import { sharedRuns } from "../../model/shared-runs";
 import type { BalancerLine } from "../../ports/balancer";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Log } from "../../ports/log";
-import { readHeld } from "./held";
+import { type Held, readHeld } from "./held";
 import { seedOf } from "./seed";
 import { newSettings, type Step, stepsTo, type Wanted } from "./steps";
 
@@ -61,19 +61,27 @@ export class InstanceRoutes {
       return startingAgainMs;
     }
     const settings = newSettings(wanted, held);
-    const refusals = settings.length > 0 ? await this.take(settings) : [];
-    const lacksSettings = refusals.length > 0;
-    const steps = stepsTo(wanted, (settings.length > 0 && (await readHeld(this.line))) || held);
+    if (settings.length === 0) return this.follow(wanted, held);
+    const [refusal] = await this.take(settings);
+    const againMs = await this.follow(wanted, (await readHeld(this.line)) ?? held, refusal);
+    return refusal === undefined ? againMs : failedAgainMs;
+  }
+
+  /** @param lack why HAProxy lacks some of the table's settings */
+  private async follow(wanted: Wanted, held: Held, lack?: string): Promise<number | undefined> {
+    const { table } = wanted;
+    const steps = stepsTo(wanted, held);
+    const refusals: string[] = [];
     for (let from = 0; from < steps.length; from += stepsAtOnce) {
       // The next attempt is due, and begins with what is most urgent.
       if (from > 0 && this.wanted()?.table !== table) return undefined;
       refusals.push(...(await this.take(steps.slice(from, from + stepsAtOnce))));
     }
     // A deploy must not end well while a domain lacks its new password.
-    this.serves = lacksSettings ? undefined : table;
-    this.note(refusals[0]);
+    this.serves = lack === undefined ? table : undefined;
+    this.note(lack ?? refusals[0]);
     // Another look shows what has failed, and what could be removed only after these steps.
-    return steps.length + settings.length > 0 ? lingeringAgainMs : undefined;
+    return steps.length > 0 ? lingeringAgainMs : undefined;
   }
 
   /** Resolves to HAProxy's refusals. */

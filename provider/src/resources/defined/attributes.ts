@@ -133,7 +133,7 @@ function attributeOf(field: Field): Attribute {
       return map(types.string, {
         ...common,
         validators: [
-          sizeBetween(field.kind === "map" ? (field.min ?? 0) : 0, field.max),
+          sizeOf(field),
           eachKey(matching(field.keys)),
           ...textRules(field.of).map(eachValue),
         ],
@@ -141,8 +141,12 @@ function attributeOf(field: Field): Attribute {
     case "object":
       return single(attributesOf(field.fields) as Attributes, common);
     case "list":
-      return listOf(field.of, { ...common, validators: [sizeBetween(field.min ?? 0, field.max)] });
+      return listOf(field.of, { ...common, validators: [sizeOf(field)] });
   }
+}
+
+function sizeOf({ min = 0, max }: { min?: number; max: number }): ReturnType<typeof sizeBetween> {
+  return sizeBetween(min, max);
 }
 
 function presetOf<T>(preset: T | undefined): { readonly default?: T } {

@@ -39,7 +39,10 @@ export function keptVariables(balancing: Balancing, statusToken: string): Record
  * The attributes of the cluster's service. Secrets come from `state`, because the cluster shows only
  * their digests. undefined: the service is not a load balancer.
  */
-export function readKept(spec: ServiceView["spec"], state: LoadBalancerModel) {
+export function readKept(
+  spec: ServiceView["spec"],
+  state: LoadBalancerModel,
+): Partial<LoadBalancerModel> | undefined {
   const { settings } = balancerOf(spec) ?? {};
   if (!settings) return undefined;
   const errorAlert = spec.errorAlert ?? settings.errorAlert;

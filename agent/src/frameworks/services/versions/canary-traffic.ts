@@ -12,7 +12,7 @@ interface Sum {
 }
 
 const nothing: Sum = { requests: 0, errors: 0 };
-const added = (a: Sum = nothing, b: Sum = nothing): Sum => ({
+const added = (a = nothing, b = nothing): Sum => ({
   requests: a.requests + b.requests,
   errors: a.errors + b.errors,
 });
