@@ -276,6 +276,13 @@ export const subjects: readonly Subject[] = [
     tests: "pool pool-reports pool-sources",
   },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
+  {
+    sources: [
+      ...agent("frameworks/domains/ node/routes/ model/site.ts"),
+      ...provider("resources/load-balancer/"),
+    ],
+    tests: "sites",
+  },
   { sources: agent("compat/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
   { sources: agent("compat/chronos/"), tests: "chronos mesos-clients" },
   { sources: agent("compat/import/ contract/text/ compat/marathon/"), tests: "marathon-import" },

@@ -118,8 +118,11 @@ export class LabCluster {
           "out/stacks/lab",
           one.resource.folderInput ?? "",
         );
-    const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };
-    this.project.write(resource);
+    const { resource, provider } = JSON.parse(Testing.synth(stack)) as {
+      resource: Record<string, unknown>;
+      provider: unknown;
+    };
+    this.project.write(resource, { provider });
   }
 
   #clusterProps(): ClusterProps {
