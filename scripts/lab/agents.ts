@@ -1,3 +1,4 @@
+import { processes, signalProcess } from "../demo/processes";
 import { cachedFaketime } from "../paths";
 
 /**
@@ -6,6 +7,24 @@ import { cachedFaketime } from "../paths";
  */
 export const findAgents = "pgrep -f ' [c]ovey.js agent --config'";
 export const findSupervisors = "pgrep -f '^[^ ]*sh [^ ]*supervise.sh '";
+
+/** The end of the command line of an agent's watchdog. */
+export const watchdogCommand = / watchdog [0-9.]+$/;
+
+/**
+ * Stops an agent until it gets SIGCONT, however long that takes: its watchdog is ended, and the agent
+ * starts another when it goes on.
+ */
+export function pauseAgent(pid: number): void {
+  process.kill(pid, "SIGSTOP");
+  for (const one of processes())
+    if (one.parent === pid && watchdogCommand.test(one.command)) signalProcess(one.pid, "SIGKILL");
+}
+
+/** `pauseAgent` as a command for a host. `pid` is a word of the shell. */
+export function pauseAgentCommand(pid: string): string {
+  return `kill -STOP ${pid}; pkill -KILL -P ${pid} -f '${watchdogCommand.source}'`;
+}
 
 const mostSeconds = 10 * 365 * 86_400;
 const offsetFile = "/run/clock-offset";

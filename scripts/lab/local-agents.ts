@@ -22,6 +22,7 @@ import { type Covey, coveyApi, coveyCli } from "../covey";
 import { processesOf, signalProcess, type ProcessSeen } from "../demo/processes";
 import { agentBundle } from "../paths";
 import { waitFor } from "../wait";
+import { pauseAgent } from "./agents";
 
 export interface LocalAgent {
   readonly name: string;
@@ -175,7 +176,8 @@ export class LocalAgents {
   }
 
   signal(name: string, signal: "SIGSTOP" | "SIGCONT"): void {
-    if (!signalProcess(this.pid(name), signal)) throw new Error(`agent ${name} does not run`);
+    if (signal === "SIGSTOP") pauseAgent(this.pid(name));
+    else process.kill(this.pid(name), signal);
   }
 
   /**

@@ -98,6 +98,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "alerts ntfy",
   },
+  { sources: agent("adapters/system/watchdog"), tests: "hung-agent" },
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),

@@ -12,6 +12,7 @@ import {
 import { untouched } from "../../provider/test/connection/untouched";
 import { run } from "../../scripts/command";
 import { processesOf, signalProcess, type ProcessSeen } from "../../scripts/demo/processes";
+import { pauseAgent } from "../../scripts/lab/agents";
 import { projectEnvironment } from "../../scripts/project-environment";
 import { waitFor } from "../../scripts/wait";
 import { OneNode } from "./one-node";
@@ -135,7 +136,7 @@ describeWith("sshd", sshdProbe, "an apply that is broken off", () => {
     await untilContainer();
     const silent = agents();
     expect(silent).toHaveLength(1);
-    for (const { pid } of silent) signalProcess(pid, "SIGSTOP");
+    for (const { pid } of silent) pauseAgent(pid);
     const broken = await apply.ended;
     for (const { pid } of silent) signalProcess(pid, "SIGCONT");
     expect(broken.code).toBe(1);

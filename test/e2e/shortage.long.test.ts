@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { type Cluster, Size } from "@covey/constructs";
+import { findAgents, pauseAgentCommand } from "../../scripts/lab/agents";
 import { demoImage } from "../../scripts/paths";
 import { waitFor, waitToPass } from "../../scripts/wait";
 import { LabCluster } from "./lab-cluster";
@@ -100,8 +101,8 @@ it("ends a task whose files fill the disk, and gets the room back", async () => 
 
 it("frees a disk without a free byte, whose writer ended while the agent did not run", async () => {
   const app = `covey-${await running("app")}`;
-  await host().shell(`pids=$(pgrep -f '[a]gent --config'); kill -STOP $pids
-    docker exec ${app} sh -c 'cat /dev/zero >/junk'; docker kill ${app}; kill -CONT $pids`);
+  await host().shell(`pid=$(${findAgents}); ${pauseAgentCommand("$pid")}
+    docker exec ${app} sh -c 'cat /dev/zero >/junk'; docker kill ${app}; kill -CONT $pid`);
   await waitToPass("room", patience, async () => expect(await freeMiB()).toBeGreaterThan(1000));
   await waitFor("a new instance", patience, async () => {
     const id = await running("app");
@@ -139,7 +140,7 @@ it("leaves the kernel the right victim when the agent is too late", async () => 
     const id = await running("app");
     return id !== earlier && id !== "" && id;
   });
-  const code = await host().shell(`pids=$(pgrep -f '[a]gent --config'); kill -STOP $pids
-    docker exec covey-${app} busybox tail /dev/zero; echo $?; kill -CONT $pids`);
+  const code = await host().shell(`pid=$(${findAgents}); ${pauseAgentCommand("$pid")}
+    docker exec covey-${app} busybox tail /dev/zero; echo $?; kill -CONT $pid`);
   expect(code.trim()).toBe("137");
 });

@@ -15,6 +15,7 @@ import { raisePriority } from "../adapters/system/priority";
 import { createProber } from "../adapters/system/prober";
 import { systemRandom } from "../adapters/system/random";
 import { systemResolver } from "../adapters/system/resolver";
+import { startWatchdog } from "../adapters/system/watchdog";
 import { TlsHolder } from "../adapters/tls/holder";
 import { openMeshSockets } from "../adapters/udp/transport";
 import { createMasterDialer } from "../api/grpc/dialer";
@@ -59,6 +60,7 @@ export async function runAgent(configFile: string): Promise<void> {
   // other nodes, and takes its priority when it learns whether it votes.
   if (hasRunBefore) raisePriority(process.pid, declared.node in declared.voters);
   const log = createLog({ level: declared.logLevel, name: declared.node });
+  startWatchdog(systemClock, log);
   const address = await findOwnAddress(declared.address, systemResolver);
   const disk = openDisk(join(declared.dataDir, "state"));
   const tls = new TlsHolder(declared.tls, disk, log);

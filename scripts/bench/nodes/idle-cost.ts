@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { processes, type ProcessSeen } from "../../demo/processes";
+import { watchdogCommand } from "../../lab/agents";
 import { median, type Figure } from "../figure";
 import { exactProcessorMs, proportionalMb } from "../process-cost";
 import type { ManyNodes } from "./many-nodes";
@@ -13,6 +14,7 @@ const parts = [
   { name: "Consul", command: /consul\S* agent / },
   { name: "name server", command: /covey\.js names / },
   { name: "rule lister", command: / list-rules \/proc/ },
+  { name: "watchdog", command: watchdogCommand },
   { name: "supervisor", command: /supervise\.sh/ },
 ] as const;
 

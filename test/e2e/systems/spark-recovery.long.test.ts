@@ -9,6 +9,7 @@ import type { CommandResult } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { pauseAgentCommand } from "../../../scripts/lab/agents";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { openToStrangers } from "../open-ports";
@@ -128,7 +129,7 @@ it("keeps the worker of a host that leaves DNS while it lives", async () => {
   const agent = (
     await host.shell(`ss --no-header --listening --tcp --processes 'sport = :${defaultPorts.api}'`)
   ).match(/pid=(\d+)/)?.[1];
-  await host.shell(`kill -STOP ${agent}`);
+  await host.shell(pauseAgentCommand(String(agent)));
   try {
     await waitFor("the leader to ask the host's kernel", patience, async () =>
       (await mastersLog()).includes(`${host.address} has left Covey's DNS, but`),
