@@ -35,6 +35,7 @@ import { runSharingBench } from "./sharing/sharing";
 import { runAgentCostBench } from "./worker/agent-cost";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
+import { runFrontDoorBench } from "./worker/front-door";
 import { runHttpsBench } from "./worker/https";
 import { runJobStepsBench } from "./worker/job-steps";
 import { runOverloadBench } from "./worker/overload";
@@ -137,6 +138,12 @@ const benches: readonly Bench[] = [
     about: "requests and new handshakes a second through a load balancer, beside plain HAProxy",
     defaultRounds: 31,
     run: runHttpsBench,
+  },
+  {
+    name: "front-door",
+    about: "one real agent: HTTPS requests to 200 domains, beside a bare HAProxy and Caddy",
+    defaultRounds: 15,
+    run: runFrontDoorBench,
   },
   {
     name: "volumes",

@@ -1,18 +1,16 @@
-import { tlsGlobalLines } from "../../../provider/src/resources/load-balancer/tls";
 import { run } from "../../command";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
-import { haproxyImage } from "../../paths";
 import { selfSigned } from "../../self-signed";
 import { waitFor } from "../../wait";
 import type { Figure } from "../figure";
 import { balancerService } from "./balancer";
+import { quickApp, startPlainHaproxy } from "./haproxies";
 import { withOneAgent, type OneAgent } from "./one-agent";
-import { readRequests } from "./wrk";
+import { saturate } from "./wrk";
 
 const ports = { ours: 8443, plain: 8444, counting: 8445, web: 29_100 };
 const seconds = 1;
 const lossGoalPercent = 5;
-const runHaproxy = 'echo "$PEM" > c.pem; echo "$CONFIG" > c.cfg; exec haproxy -db -f c.cfg';
 
 /**
  * A load balancer with HTTPS beside the same HAProxy, started by `docker run` with a short
@@ -22,7 +20,7 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
   await ensureHaproxyImage((line) => console.error(line));
   const own = selfSigned("bench.test");
   const serve = async (node: OneAgent): Promise<Figure[]> => {
-    await runWeb(node);
+    await node.run(quickApp(node, "web", ports.web));
     const https = {
       port: ports.ours,
       http_port: 8080,
@@ -36,79 +34,18 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
     const counting = { ...https, port: ports.counting, http_port: 8081 };
     const more = { name: "counting", https: counting, cpus: 1 };
     await node.run(balancerService(ports.counting, more));
-    const env = {
-      ...process.env,
-      PEM: own.certificate + own.key,
-      CONFIG: plainConfig(node.address),
-    };
-    const options = ["-d", "--cpus", "1", "--network", "host", "-e", "PEM", "-e", "CONFIG"];
-    const plain = await run("docker", ["run", ...options, haproxyImage, "sh", "-c", runHaproxy], {
-      env,
-    });
-    try {
-      await waitFor("plain HAProxy", node.every(100), () =>
-        requestsPerSecond(`${node.address}:${ports.plain}`),
-      );
-      return [
-        ...(await compare(node, rounds, "requests", requestsPerSecond)),
-        await costOfFigures(node, rounds),
-        ...(await compare(node, rounds, "new handshakes", handshakesPerSecond)),
-      ];
-    } finally {
-      await run("docker", ["rm", "--force", plain.trim()]);
-    }
+    const endpoint = `${node.address}:${ports.plain}`;
+    const routing = [`  server web ${node.address}:${ports.web} check`];
+    await using running = new AsyncDisposableStack();
+    running.use(await startPlainHaproxy({ endpoint, own, cpus: 1 }, routing));
+    await waitFor("plain HAProxy", node.every(100), () => requestsPerSecond(endpoint));
+    return [
+      ...(await compare(node, rounds, "requests", requestsPerSecond)),
+      await costOfFigures(node, rounds),
+      ...(await compare(node, rounds, "new handshakes", handshakesPerSecond)),
+    ];
   };
   return withOneAgent("bench-https", serve, { dnsPort: 53 });
-}
-
-/** A server that costs less than a load balancer. */
-function runWeb(node: OneAgent): Promise<void> {
-  const CONFIG = `global
-  nbthread 1
-  maxconn 1000
-frontend web
-  mode http
-  timeout client 1m
-  bind ${node.address}:${ports.web}
-  http-request return status 200 content-type text/plain string hello`;
-  return node.run({
-    name: "web",
-    image: haproxyImage,
-    network: "host",
-    cpus: 1,
-    memMiB: 128,
-    env: { CONFIG },
-    command: ["sh", "-c", runHaproxy],
-    ports: [{ name: "http", containerPort: ports.web }],
-    health: { kind: "tcp", port: "http" },
-  });
-}
-
-/** The same TLS, headers, log, timeouts and retries. */
-function plainConfig(address: string): string {
-  return `global
-  log stdout format raw local0 notice
-  nbthread 1
-  maxconn 2000
-${tlsGlobalLines.join("\n")}
-listen front
-  bind ${address}:${ports.plain} ssl alpn h2,http/1.1 crt c.pem
-  mode http
-  log global
-  option httplog
-  option dontlog-normal
-  option dontlognull
-  option forwardfor
-  timeout connect 2s
-  timeout client 1m
-  timeout server 1m
-  timeout http-keep-alive 10s
-  timeout http-request 10s
-  retry-on conn-failure empty-response
-  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }
-  http-request set-header x-forwarded-proto https
-  http-request set-header x-request-id %[uuid]
-  server web ${address}:${ports.web} check`;
 }
 
 async function compare(
@@ -153,9 +90,7 @@ async function inTurns(
 }
 
 async function requestsPerSecond(endpoint: string): Promise<number> {
-  const printed = await run("wrk", ["-t1", "-c32", `-d${seconds}`, `https://${endpoint}/`]);
-  if (readRequests(printed).failed > 0) throw new Error(`requests failed:\n${printed}`);
-  return Number(/Requests\/sec:\s*([\d.]+)/.exec(printed)?.[1]);
+  return (await saturate(`https://${endpoint}/`, seconds)).perSecond;
 }
 
 /** By openssl, because wrk resumes its sessions. One client alone would measure only latency. */

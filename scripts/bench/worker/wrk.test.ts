@@ -1,4 +1,4 @@
-import { readRequests } from "./wrk";
+import { readRequests, readSpeed } from "./wrk";
 
 const head = `Running 60m test @ http://127.0.0.1:8080/
   1 threads and 8 connections
@@ -17,6 +17,15 @@ Requests/sec:    568.84`;
       failed: 0,
     });
     expect(readRequests(head + bad)).toEqual({ answered: 18778, failed: 15 });
+  });
+
+  it("has the rate, and the p99 in a unit of its choice, unless a request failed", () => {
+    const printed = (p99: string) => `${head}     99%  ${p99}\nRequests/sec:    568.84\n`;
+    expect(["750.00us", "4.20ms", "1.50s"].map((p99) => readSpeed(printed(p99)))).toEqual(
+      [0.75, 4.2, 1500].map((p99Ms) => ({ perSecond: 568.84, p99Ms })),
+    );
+    const refused = `${printed("1ms")}  Non-2xx or 3xx responses: 5`;
+    expect(() => readSpeed(refused)).toThrow("requests failed");
   });
 
   it("is an error where it has counted nothing", () => {

@@ -1,6 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { run } from "../../command";
 import { findProgram } from "../../programs";
 
 export interface Requests {
@@ -55,4 +56,37 @@ export function readRequests(printed: string): Requests {
   const refused = /^\s*Non-2xx or 3xx responses: (\d+)/m.exec(printed)?.[1] ?? "0";
   const failed = [...errors, refused].reduce((sum, count) => sum + Number(count), 0);
   return { answered: Number(answered), failed };
+}
+
+export interface Speed {
+  readonly perSecond: number;
+  readonly p99Ms: number;
+}
+
+/**
+ * Sends requests without pause over 32 connections.
+ * @param hosts the requests name these in turn. Default: the host of `url`
+ * @throws Error if a request fails
+ */
+export async function saturate(
+  url: string,
+  seconds: number,
+  hosts?: readonly string[],
+): Promise<Speed> {
+  const script = ["--script", join(__dirname, "many-hosts.lua")];
+  const target = hosts ? [...script, url, "--", ...hosts] : [url];
+  return readSpeed(await run("wrk", ["-t1", "-c32", `-d${seconds}`, "--latency", ...target]));
+}
+
+const msByUnit: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000 };
+
+/** @throws Error if the output of `wrk --latency` tells of no request, or of one that failed */
+export function readSpeed(printed: string): Speed {
+  const { answered, failed } = readRequests(printed);
+  if (failed > 0 || answered === 0) throw new Error(`requests failed:\n${printed}`);
+  const [, p99, unit = ""] = /^\s*99%\s+([\d.]+)(\w+)/m.exec(printed) ?? [];
+  return {
+    perSecond: Number(/Requests\/sec:\s*([\d.]+)/.exec(printed)?.[1]),
+    p99Ms: Number(p99) * (msByUnit[unit] ?? NaN),
+  };
 }
