@@ -157,6 +157,7 @@ const layers = {
         "master/problems",
         "frameworks/built-in.ts",
         "frameworks/services",
+        "frameworks/domains",
         "frameworks/jobs",
         "frameworks/volumes",
       ],

@@ -8,6 +8,7 @@ export {
   keyOf,
   mayExec,
   memoryLimitOf,
+  serviceBehind,
 } from "../../agent/src/contract/console";
 export {
   type Backup,
@@ -16,6 +17,7 @@ export {
   parseBackups,
   periodInWords,
 } from "../../agent/src/contract/text/backup-list";
+export { domainWithPath, resolvingOf, servingOf } from "../../agent/src/contract/text/domain-words";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
 export {
   code,
@@ -51,6 +53,7 @@ export type {
 export type {
   AttemptView,
   BackfillView,
+  DomainView,
   ExecControl,
   ExecEnd,
   ExecInput,

@@ -18,7 +18,17 @@ const looks = [
   ["light, on a desk", { colorScheme: "light" }],
   ["dark, on a phone", { colorScheme: "dark", viewport: phone }],
 ] as const;
-const lists = ["", "/services", "/jobs", "/volumes", "/nodes", "/roles", "/logs", "/activity"];
+const lists = [
+  "",
+  "/services",
+  "/domains",
+  "/jobs",
+  "/volumes",
+  "/nodes",
+  "/roles",
+  "/logs",
+  "/activity",
+];
 
 let browser: Browser | undefined;
 let files: ConsoleFiles;
@@ -226,6 +236,51 @@ describe("a shop with troubles", () => {
     await expectShown(page.getByRole("cell", { name: /the last/ }));
     await confirm(page, "Back up now");
     await expectShown(page.locator(".page-title").getByText("Succeeded"));
+  });
+});
+
+describe("a site with domains", () => {
+  simulate("site");
+
+  const rowsOn = async (page: Page, path: string, table = "Domains"): Promise<string[]> => {
+    await visit(page, path);
+    const rows = page.getByRole("table", { name: table }).locator("tbody tr");
+    await expectShown(rows);
+    return (await rows.allInnerTexts()).map((row) => row.replaceAll(/\s+/g, " ").trim());
+  };
+
+  it("shows each domain as a link with its state, its nodes and its certificate", async () => {
+    const page = await open();
+    expect(await rowsOn(page, "/services/web")).toEqual([
+      expect.stringMatching(/^shop.example.org Served 2 living nodes \d+ \w+ 20\d\d in \d+ d/),
+      expect.stringMatching(/^www.shop.example.org Redirects to shop.example.org 2 living/),
+    ]);
+    const link = page.getByRole("link", { name: "shop.example.org", exact: true });
+    expect(await link.getAttribute("href")).toBe("https://shop.example.org/");
+    const all = await rowsOn(page, "/services/front");
+    expect(all.slice(0, 3)).toEqual([
+      expect.stringMatching(/pr-7-web Not served No address None The domain has no address/),
+      expect.stringMatching(/^api.example.org\/v2 api Served .* no load balancer on n3 Expired/),
+      expect.stringContaining("blog In maintenance 203.0.113.7 outside the cluster"),
+    ]);
+    expect(await rowsOn(page, "/domains")).toHaveLength(5);
+    expect(await rowsOn(page, "/domains?scope=pr-7")).toEqual([all[0]]);
+    expect(await rowsOn(page, "/services?q=blog.example", "Services")).toEqual([
+      expect.stringMatching(/^blog .* blog.example.org In maintenance/),
+    ]);
+  });
+
+  it("finds a service by its domain", async () => {
+    const page = await open();
+    await button(page, "Search").click();
+    await page.getByRole("combobox", { name: "Search" }).fill("https://www.shop.example.org");
+    await page.getByRole("option", { name: "www.shop.example.org domain" }).click();
+    await expectShown(page.getByRole("heading", { name: "web", exact: true }));
+  });
+
+  it.each(looks)("has no barriers: %s", async (_name, look) => {
+    const paths = ["/services", "/domains", "/services/front", "/services/pr-7-web"];
+    expect(await barriersAt(await open(look), paths)).toEqual([]);
   });
 });
 

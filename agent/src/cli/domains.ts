@@ -1,4 +1,5 @@
 import { type DomainView, formatTime } from "../contract/index";
+import { domainWithPath, resolvingOf, servingOf } from "../contract/text/domain-words";
 import type { Question } from "./question";
 import { cell, table } from "./table";
 
@@ -7,15 +8,17 @@ export const domainsQuestion: Question<DomainView[]> = {
   show: showDomains,
 };
 
-function showDomains(domains: readonly DomainView[]): string {
+export function showDomains(domains: readonly DomainView[]): string {
   if (domains.length === 0) return "no domains: the prop 'domains' of a service names one\n";
   return table(
-    ["DOMAIN", "SERVICE", "CERTIFICATE UNTIL", "PROBLEM"],
-    domains.map(({ domain, service, notAfterMs, problem }) => [
-      domain,
-      service,
-      notAfterMs === undefined ? "-" : formatTime(notAfterMs),
-      cell(problem),
+    ["DOMAIN", "SERVICE", "CERTIFICATE UNTIL", "STATE", "DNS", "PROBLEM"],
+    domains.map((one) => [
+      domainWithPath(one),
+      one.service,
+      one.notAfterMs === undefined ? "-" : formatTime(one.notAfterMs),
+      servingOf(one).label,
+      resolvingOf(one).label,
+      cell(one.problem),
     ]),
   );
 }

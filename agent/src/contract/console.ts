@@ -5,6 +5,7 @@
 import { mayIn, type Principal } from "../model/principal";
 import { problemKey, type StandingProblem } from "./standing-problem";
 import type { TaskPort, TaskState } from "../model/task/task";
+import type { DomainView } from "./domain";
 import type { RoleView } from "./frameworks";
 import type { JobView, RunView } from "./job";
 import type { ServiceView } from "./service";
@@ -161,6 +162,7 @@ export interface LiveItems {
   /** The last 100 tasks that ended under this master. */
   readonly ended: LiveTask;
   readonly services: ServiceView;
+  readonly domains: DomainView;
   readonly jobs: LiveJob;
   readonly volumes: VolumeView;
   readonly roles: RoleView;
@@ -177,6 +179,7 @@ export const keyOf: { readonly [Name in Collection]: (item: LiveItems[Name]) => 
   tasks: ({ id }) => id,
   ended: ({ id }) => id,
   services: ({ spec }) => spec.name,
+  domains: ({ domain, path = "", service }) => `${domain}${path} ${service}`,
   jobs: ({ spec }) => spec.name,
   volumes: ({ spec }) => spec.name,
   roles: ({ name }) => name,
@@ -261,4 +264,5 @@ export interface LogEvents {
 }
 
 export { backOffMs } from "../model/back-off";
+export { serviceBehind } from "../model/leads-to";
 export { memoryLimitOf } from "../model/task/usual-limits";

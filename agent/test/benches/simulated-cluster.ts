@@ -31,11 +31,13 @@ import { diskScene, emptyScene, largeScene } from "./simulated/plain-scenes";
 import { SimulatedOutput } from "./simulated/programs";
 import { masterAs, type Scene } from "./simulated/scene";
 import { shopScene } from "./simulated/shop-scene";
+import { siteScene } from "./simulated/site-scene";
 
 const scenes = {
   empty: emptyScene,
   disks: diskScene,
   shop: shopScene,
+  site: siteScene,
   large: largeScene,
   incident: incidentScene,
 };

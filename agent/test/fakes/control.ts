@@ -480,7 +480,7 @@ export class FakeControl
     const own = new Map<string, object>([
       ["jobs", this.jobs],
       ["network", { problems: () => [] }],
-      ["domains", { problems: () => [] }],
+      ["domains", { problems: () => [], domains: () => [] }],
       ["requests", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;

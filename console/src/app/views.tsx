@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { links, segmentsOf } from "../route/links";
 import { Empty, Page } from "../ui/page";
 import { ActivityPage } from "../views/activity/activity-page";
+import { DomainsPage } from "../views/domains/domains-page";
 import { JobPage } from "../views/jobs/job-page";
 import { JobsPage } from "../views/jobs/jobs-page";
 import { RunPage } from "../views/jobs/run-page";
@@ -26,6 +27,7 @@ const areas = new Map<string | undefined, Area>([
     "services",
     ([name, tab]) => (name ? <ServicePage key={name} name={name} tab={tab} /> : <ServicesPage />),
   ],
+  ["domains", () => <DomainsPage />],
   ["tasks", ([id, tab]) => (id ? <TaskPage key={id} id={id} tab={tab} /> : undefined)],
   [
     "jobs",

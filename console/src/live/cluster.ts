@@ -53,6 +53,7 @@ export const live = {
   tasks: new LiveCollection("tasks"),
   ended: new LiveCollection("ended"),
   services: new LiveCollection("services"),
+  domains: new LiveCollection("domains"),
   jobs: new LiveCollection("jobs"),
   volumes: new LiveCollection("volumes"),
   roles: new LiveCollection("roles"),

@@ -16,6 +16,7 @@ export const links = {
   overview: pathTo(),
   nodes: pathTo("nodes"),
   services: pathTo("services"),
+  domains: pathTo("domains"),
   jobs: pathTo("jobs"),
   volumes: pathTo("volumes"),
   roles: pathTo("roles"),
@@ -51,6 +52,7 @@ export function segmentsOf(path: string): string[] | undefined {
 export const areas = [
   { label: "Overview", href: links.overview },
   { label: "Services", href: links.services },
+  { label: "Domains", href: links.domains },
   { label: "Jobs", href: links.jobs },
   { label: "Volumes", href: links.volumes },
   { label: "Nodes", href: links.nodes },

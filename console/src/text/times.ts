@@ -43,3 +43,10 @@ const days = new Intl.DateTimeFormat("en-GB", { dateStyle: "full" });
 export function formatDay(atMs: number): string {
   return days.format(atMs);
 }
+
+const dates = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium" });
+
+/** `2 Mar 2026` in the reader's time zone. */
+export function formatDate(atMs: number): string {
+  return dates.format(atMs);
+}

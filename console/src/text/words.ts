@@ -1,6 +1,10 @@
+export function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** The API's messages are parts of sentences. This makes a whole one. */
 export function sentence(text: string): string {
-  const capital = text.charAt(0).toUpperCase() + text.slice(1);
+  const capital = capitalized(text);
   return text === "" || /[.!?]$/.test(text) ? capital : `${capital}.`;
 }
 

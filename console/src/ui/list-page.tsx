@@ -4,8 +4,9 @@ import { Empty, Page, Pending } from "./page";
 import { chosenScope, knownScopes, ScopeChoice } from "./scope-choice";
 
 interface ListPageProps {
-  /** In lower case, this is also the role in which the reader needs `read`. */
   readonly title: string;
+  /** The role in which the reader needs `read`. Default: the title in lower case. */
+  readonly role?: string;
   readonly maySee: boolean;
   readonly collection: { readonly isKnown: boolean; readonly size: number };
   /** Whether its items may belong to scopes. */
@@ -33,13 +34,13 @@ export function ListPage(props: ListPageProps): VNode {
   );
 }
 
-function WhyEmpty({ title, maySee, collection, firstLines }: ListPageProps): VNode {
+function WhyEmpty({ title, role, maySee, collection, firstLines }: ListPageProps): VNode {
   const plural = title.toLowerCase();
   if (!maySee)
     return (
       <Empty title={`You may not see ${plural}`}>
         <p>
-          That needs the right <code>read</code> in the role <code>{plural}</code>.
+          That needs the right <code>read</code> in the role <code>{role ?? plural}</code>.
         </p>
       </Empty>
     );

@@ -298,6 +298,22 @@ it.each<Request>([
   expect(own.text).not.toContain("prod-");
 });
 
+it("the stream of events has only the preview's domains", async () => {
+  const asked = { path: "/v1/events" };
+  const [own, whole] = [await asPreview(asked), await site.ask(site.cluster.token, asked)];
+  const ports = [{ name: "main", containerPort: 80 }];
+  for (const scope of ["prod", "pr-1"]) {
+    const domains = [`${scope}.preview.example.org`];
+    await site.store("services", { name: `${scope}-site`, scope, image: "a:1", ports, domains });
+  }
+  const has = (text: string, scope: string) => text.includes(`"domain":"${scope}.preview`);
+  await waitFor("both domains", () => has(whole.text, "prod") && has(own.text, "pr-1"));
+  for (const scope of ["prod", "pr-1"])
+    await site.must({ method: "DELETE", path: `/v1/services/${scope}-site` });
+  await waitFor("their removal", () => own.text.includes('"pr-1.preview.example.org pr-1-site"'));
+  expect(own.text).not.toContain("prod.preview");
+});
+
 // Last, because it removes the preview's things.
 it.each(verdicts.own)("the key may use %s in its own scope", async (route) => {
   const { status, text } = await asPreview(await requestOf(route, "pr-1"));

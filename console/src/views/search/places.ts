@@ -1,3 +1,4 @@
+import { domainWithPath } from "../../contract";
 import { live } from "../../live/cluster";
 import { areas, links } from "../../route/links";
 import { knownRuns } from "../jobs/standing";
@@ -21,6 +22,12 @@ export function allPlaces(): Place[] {
       label: name,
       href: links.service(name),
       keywords: `${image} why`,
+    })),
+    ...live.domains.list.value.map((domain) => ({
+      kind: "domain",
+      label: domainWithPath(domain),
+      href: links.service(domain.service),
+      keywords: domain.url ?? "",
     })),
     ...jobs.map(({ spec }) => named("job", spec.name)),
     ...live.volumes.list.value.map(({ spec }) => named("volume", spec.name)),

@@ -9,6 +9,8 @@ import { links } from "../../route/links";
 import { counted } from "../../text/amounts";
 import { sentence } from "../../text/words";
 import { Callout, Section } from "../../ui/page";
+import { DomainTable } from "../domains/domain-table";
+import { domainsOnPageOf } from "../domains/domains-of";
 import { UsageCharts } from "../usage/usage";
 import { Failures } from "../why/failures";
 import { ProblemCallout } from "../why/problem";
@@ -52,8 +54,19 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
           <Failures failures={failures} />
         </>
       )}
+      <Domains service={service} />
       <UsageCharts of="services" name={name} history={history} />
     </>
+  );
+}
+
+function Domains({ service }: { readonly service: ServiceView }): VNode | null {
+  const domains = domainsOnPageOf(service, live.domains.list.value);
+  if (domains.length === 0) return null;
+  return (
+    <Section title="Domains">
+      <DomainTable domains={domains} of={service.spec.name} />
+    </Section>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import type { ServiceView } from "../../contract";
+import { domainWithPath, type ServiceView } from "../../contract";
 import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { links } from "../../route/links";
@@ -12,14 +12,20 @@ import { Meter } from "../../ui/meter";
 import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { compareTones } from "../../ui/tone";
+import { BriefDomain } from "../domains/domain-table";
+import { domainsOf } from "../domains/domains-of";
 import { wantedInstances, worstStanding } from "./standing";
 
 const standingOf = (service: ServiceView) => worstStanding(service, live.problems.list.value);
+
+const domainsShown = 3;
+const ofDomains: Column<ServiceView> = { title: "Domains", cell: domainLinks };
 
 const columns: readonly Column<ServiceView>[] = [
   { title: "Service", cell: ({ spec }) => <a href={links.service(spec.name)}>{spec.name}</a> },
   { title: "State", cell: (service) => <Status {...standingOf(service)} /> },
   { title: "Healthy", cell: healthyMeter },
+  ofDomains,
   { title: "Image", cell: ({ spec }) => <span class="mono image">{spec.image}</span> },
   { title: "Each", cell: ({ spec }) => `${formatCpus(spec.cpus)}, ${formatSize(spec.memMiB)}` },
   {
@@ -35,11 +41,31 @@ function healthyMeter(service: ServiceView): VNode {
   return <Meter value={service.healthy} max={wanted} text={text} tone="good" />;
 }
 
+function domainLinks({ spec }: ServiceView): VNode {
+  const domains = domainsOf(spec.name, live.domains.list.value);
+  return (
+    <>
+      {domains.slice(0, domainsShown).map((domain) => (
+        <BriefDomain domain={domain} />
+      ))}
+      {domains.length > domainsShown && (
+        <a href={links.service(spec.name)}>{domains.length - domainsShown} more</a>
+      )}
+    </>
+  );
+}
+
+function searchedText({ spec }: ServiceView): string {
+  const domains = domainsOf(spec.name, live.domains.list.value).map(domainWithPath);
+  return [spec.name, spec.image, ...domains].join(" ");
+}
+
 export function ServicesPage(): VNode {
   const services = live.services.list.value
     .filter(({ spec }) => isInChosenScope(spec))
-    .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
+    .filter((service) => filterText() === "" || matchesWords(searchedText(service), filterText()))
     .sort((a, b) => compareTones(standingOf(a).tone, standingOf(b).tone));
+  const shown = columns.filter((column) => column !== ofDomains || live.domains.size > 0);
   return (
     <ListPage
       title="Services"
@@ -49,7 +75,7 @@ export function ServicesPage(): VNode {
       matches={services.length}
       firstLines={'cluster.addService("web", { image: "nginx:stable", instances: 3, port: 80 });'}
     >
-      <Table label="Services" columns={columns} rows={services} keyOf={({ spec }) => spec.name} />
+      <Table label="Services" columns={shown} rows={services} keyOf={({ spec }) => spec.name} />
     </ListPage>
   );
 }

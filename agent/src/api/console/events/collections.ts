@@ -2,6 +2,7 @@
 import { keyOf } from "../../../contract/console";
 import type { Collection, LiveItems, LiveTask, ReservationView } from "../../../contract/console";
 import { builtInFrameworks } from "../../../frameworks/built-in";
+import { domainsFramework } from "../../../frameworks/domains/domains";
 import { jobsFramework } from "../../../frameworks/jobs/jobs";
 import { servicesFramework } from "../../../frameworks/services/services";
 import { volumesFramework } from "../../../frameworks/volumes/volumes";
@@ -35,6 +36,11 @@ const ofNamed: Omit<Shape<LiveItems["activity" | "problems"]>, "key"> = {
   thing: ({ name }) => name,
 };
 
+const ofDomains: Omit<Shape<LiveItems["domains"]>, "key"> = {
+  role: () => servicesFramework.name,
+  thing: ({ service }) => service,
+};
+
 function ofFramework(framework: {
   readonly name: string;
 }): Omit<Shape<LiveItems["services" | "jobs" | "volumes"]>, "key"> {
@@ -63,6 +69,7 @@ export function mirroredCollections(
     mirrored("services", ofFramework(servicesFramework), (master) =>
       master.commandsOf(servicesFramework).services(),
     ),
+    mirrored("domains", ofDomains, (master) => master.commandsOf(domainsFramework).domains()),
     mirrored("jobs", ofFramework(jobsFramework), (master) =>
       results.jobs(master.commandsOf(jobsFramework)),
     ),
