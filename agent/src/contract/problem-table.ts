@@ -399,7 +399,7 @@ const rows = {
     },
     "own-certificate": {
       meaning:
-        "A certificate in `https.certificates` expires within 14 days. It is an error once it has expired.",
+        "A certificate in `https.certificates` expires within 14 days. The services whose domains it serves have the problem too. It is an error once it has expired.",
       remedy: "Deploy a new certificate.",
       page: "guides/https",
       alert: { ofLostNode: "never" },

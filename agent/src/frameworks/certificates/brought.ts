@@ -1,5 +1,6 @@
 /** Certificates that users give to a load balancer. Nothing renews them. */
-import { formatTime, type RaisedProblem } from "../../contract/index";
+import { claimsOf, formatTime, type RaisedProblem } from "../../contract/index";
+import { some } from "../../contract/text/domain-words";
 import { balancerOf } from "../../model/balancer/balancer";
 import type { ServiceSpec } from "../../model/service";
 import type { Authority } from "../../ports/authority";
@@ -7,8 +8,12 @@ import type { Authority } from "../../ports/authority";
 const warnBeforeMs = 14 * 86_400_000;
 const secretName = /^certificate-\d+\.pem$/;
 
-/** The first expiry among each definition's certificates. */
-const expiries = new WeakMap<ServiceSpec, number>();
+interface Expiry {
+  readonly names: readonly string[];
+  readonly endMs: number;
+}
+
+const expiries = new WeakMap<ServiceSpec, readonly Expiry[]>();
 
 const hostNames = new WeakMap<ServiceSpec, ReadonlySet<string>>();
 
@@ -33,21 +38,67 @@ export function isBrought(
   return names.has(domain) || names.has(domain.replace(/^[^.]+/, "*"));
 }
 
+/**
+ * A certificate that expires soon is a problem of its load balancer, and of each service whose domain
+ * it serves. A service's message names only its own domains, because its reader may see no others.
+ */
 export function broughtProblems(
-  spec: ServiceSpec,
-  authority: Pick<Authority, "expiryOf">,
+  services: readonly ServiceSpec[],
+  authority: Pick<Authority, "namesOf" | "expiryOf">,
   wallMs: number,
 ): RaisedProblem[] {
+  const isSoon = ({ endMs }: Expiry): boolean => endMs - wallMs <= warnBeforeMs;
+  const balancers = services.filter((spec) => expiriesOf(spec, authority).some(isSoon));
+  if (balancers.length === 0) return [];
+  const serving = balancers.filter(({ servesDomains }) => servesDomains);
+  const servedFor = (spec: ServiceSpec): Expiry[] =>
+    claimsOf(spec).flatMap(({ domain }) =>
+      serving.map((one) => ({
+        names: [domain],
+        endMs: broughtUntilMs(one, domain, authority) ?? Infinity,
+      })),
+    );
+  return services.flatMap((spec) => {
+    if (spec.retired) return [];
+    const own = expiriesOf(spec, authority);
+    const ending = (own.length > 0 ? own : servedFor(spec)).filter(isSoon);
+    const where = own.length > 0 ? "its" : "the load balancer's";
+    return ending.length > 0 ? problemOf(spec.name, ending, where, wallMs) : [];
+  });
+}
+
+function expiriesOf(
+  spec: ServiceSpec,
+  authority: Pick<Authority, "namesOf" | "expiryOf">,
+): readonly Expiry[] {
   if (!balancerOf(spec)) return [];
-  const endMs =
+  const found =
     expiries.get(spec) ??
-    Math.min(...broughtBy(spec).map((pem) => authority.expiryOf(pem) ?? Infinity));
-  expiries.set(spec, endMs);
-  if (endMs - wallMs > warnBeforeMs) return [];
-  const hasExpired = endMs <= wallMs;
-  const message = `a certificate in its 'https.certificates' ${hasExpired ? "has expired" : "expires"} at ${formatTime(endMs)}: deploy a new one`;
-  const severity = hasExpired ? "error" : "warning";
-  return [{ kind: "service", name: spec.name, cause: "own-certificate", severity, message }];
+    broughtBy(spec).map((pem) => ({
+      names: authority.namesOf(pem),
+      endMs: authority.expiryOf(pem) ?? Infinity,
+    }));
+  expiries.set(spec, found);
+  return found;
+}
+
+function problemOf(
+  name: string,
+  ending: readonly Expiry[],
+  where: string,
+  wallMs: number,
+): RaisedProblem {
+  const soonestFirst = ending.toSorted((a, b) => a.endMs - b.endMs);
+  const facts = Array.from(
+    Map.groupBy(soonestFirst, ({ endMs }) => endMs),
+    ([endMs, same]) => {
+      const names = some([...new Set(same.flatMap((one) => one.names))]) || "no domain";
+      return `the certificate for ${names} ${endMs <= wallMs ? "has expired" : "expires"} at ${formatTime(endMs)}`;
+    },
+  );
+  const message = `${facts.join("; ")}: put a new one into ${where} 'https.certificates', and deploy`;
+  const severity = ending.some(({ endMs }) => endMs <= wallMs) ? "error" : "warning";
+  return { kind: "service", name, cause: "own-certificate", severity, message, role: "services" };
 }
 
 /** When the load balancer's own certificate for the domain expires. undefined: it has none. */

@@ -1,10 +1,10 @@
-import type { CertificateView } from "../../contract/index";
+import type { CertificateView, RaisedProblem } from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
 import { Semaphore } from "../../model/semaphore";
 import { authorityOf, type ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { hostsOf } from "../../model/site";
-import { ControlError } from "../../ports/control";
+import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { RetryLoop } from "../kit/retry-loop";
 import { tolerate } from "../kit/unexpected";
@@ -34,7 +34,13 @@ export const certificatesFramework: BuiltInFramework<CertificatesCommands> = {
   name: "certificates",
   rules: {
     certificates: { right: "read", doing: () => "see certificates" },
-    certificateProblems: { right: "read", doing: () => "see certificates", unseen: () => [] },
+    certificateProblems: {
+      right: "read",
+      only: seenBy(({ name }: RaisedProblem) => name),
+      role: "services",
+      doing: () => "see certificates",
+      unseen: () => [],
+    },
   },
   routes: [],
   metrics: certificateMetrics,
@@ -62,8 +68,10 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   readonly commands: CertificatesCommands = {
     certificates: () => this.list(),
     certificateProblems: () =>
-      Object.values(this.host.desired().services).flatMap((spec) =>
-        broughtProblems(spec, this.world.authority, this.host.clock.wallMs()),
+      broughtProblems(
+        Object.values(this.host.desired().services),
+        this.world.authority,
+        this.host.clock.wallMs(),
       ),
   };
   readonly shown = withoutOwn;
