@@ -1,5 +1,5 @@
 /** The ports on which a load balancer accepts clients, and what it does with their requests. */
-import { choice, flag, list, map, object, type StoredOf, text, whole } from "../definition/field";
+import { choice, flag, list, map, object, text, whole } from "../definition/field";
 import { allowedNetwork } from "../node/firewall";
 import { balancerLimits } from "../task/limits";
 import { servicePattern } from "../task/task-names";
@@ -167,5 +167,3 @@ export const listenerFields = {
   }),
   ...guardFields("Default: no restriction."),
 } as const;
-
-export type Listener = StoredOf<typeof listenerFields>;
