@@ -218,7 +218,7 @@ const foreign = `
   select lo_from_bytea(7, 'large'); grant select on notes to "Old Reader";
   alter default privileges grant select on tables to "Old Reader";`;
 
-describe.each([18, 15])("a dump from another server, in PostgreSQL %d", (version) => {
+describe.each([18, 16])("a dump from another server, in PostgreSQL %d", (version) => {
   const db = new PostgresMembers();
   let image: string;
   const declare = (extensions: string[]) =>
