@@ -90,6 +90,7 @@ const layers = {
         "frameworks/owners",
         "frameworks/network",
         "frameworks/domains",
+        "frameworks/dns",
         "frameworks/requests",
         "frameworks/kit",
       ],
@@ -111,6 +112,7 @@ const layers = {
     "frameworks/images": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/network": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/domains": { may: ["model", "contract", "ports", "frameworks/kit"] },
+    "frameworks/dns": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/requests": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/owners": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/volumes": { may: ["model", "contract", "ports", "frameworks/kit"] },
@@ -217,6 +219,11 @@ const layers = {
       node: true,
     },
     "adapters/acme": { may: ["model", "ports"], npm: ["acme-client"], node: true },
+    "adapters/dns": {
+      may: ["model", "ports"],
+      npm: ["aws4", "fast-xml-parser", "zod"],
+      node: true,
+    },
     "adapters/docker": {
       may: [
         "model",

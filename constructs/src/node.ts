@@ -114,6 +114,12 @@ export interface Logs {
 export interface NodeOptions {
   /** Resources that the node offers to tasks. @default all of the machine's */
   readonly resources?: NodeResources;
+  /**
+   * The IPv4 and IPv6 addresses at which visitors reach the node. A load balancer with `dns` puts them
+   * into the records of its domains. Empty: none.
+   * @default for each family, the SSH address if it is public, or else a public address of the machine
+   */
+  readonly publicAddresses?: readonly string[];
   /** Labels for constraints: `{ rack: "r1" }`. @default none */
   readonly attributes?: Readonly<Record<string, string>>;
   /**
@@ -179,6 +185,7 @@ export class Node extends Construct {
       cluster: props.joinKey,
       address: this.address,
       ...props.host.connection,
+      ...(props.publicAddresses && { publicAddresses: listOf(props.publicAddresses) }),
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
       ...logsConfig(props),

@@ -36,6 +36,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "removed-node",
   },
+  { sources: agent("adapters/dns/"), tests: "dns-providers" },
   { sources: agent("compat/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent(

@@ -2,6 +2,7 @@
  * The commands with which people ask a cluster. They talk to an agent through the contract only,
  * like any other client.
  */
+import { leavingDnsMs } from "../model/dns";
 import type { Command } from "commander";
 import { CommandLost } from "../client/exec-connection";
 import { ApiError, UnreachableError } from "../contract/index";
@@ -222,22 +223,32 @@ function addTransfer(master: Command, inquire: Inquire): void {
   );
 }
 
+const drainMs = 30_000;
+
 function addDrain(command: Command, terminal: Terminal): void {
   addCommonOptions(command)
-    .option("--deadline <seconds>", "after this time the remaining tasks are killed", seconds, 30)
+    .option(
+      "--deadline <seconds>",
+      "after this time the remaining tasks are killed (default: 30, plus the time to leave DNS)",
+      seconds,
+    )
     .option("--move-volumes", "first move its volumes to other nodes")
     .action(
-      async (node: string, options: CommonOptions & { deadline: number; moveVolumes?: true }) => {
-        const question: Question<object> = {
+      async (node: string, options: CommonOptions & { deadline?: number; moveVolumes?: true }) => {
+        const question: Question<{ readonly deadlineMs: number }> = {
           ask: async (client, call) => {
             const moves = options.moveVolumes === true;
+            const deadlineMs =
+              options.deadline === undefined
+                ? drainMs + leavingDnsMs(await client.services(call))
+                : Math.round(options.deadline * 1000);
             await leaveNode(client, node, moves, tellerOf(terminal));
             // Moves outlast --wait.
-            await client.drain(node, Math.round(options.deadline * 1000), moves ? {} : call);
-            return { node, draining: true, deadlineMs: Math.round(options.deadline * 1000) };
+            await client.drain(node, deadlineMs, moves ? {} : call);
+            return { node, draining: true, deadlineMs };
           },
-          show: () =>
-            `${node} is draining: its tasks move away within ${options.deadline} s; 'covey nodes' shows how many are left\n`,
+          show: ({ deadlineMs }) =>
+            `${node} is draining: its tasks move away within ${deadlineMs / 1000} s; 'covey nodes' shows how many are left\n`,
         };
         await answer(question, options, terminal);
       },

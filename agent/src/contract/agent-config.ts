@@ -2,6 +2,7 @@ import * as z from "zod";
 import { clusterNetwork, isolations, networkRange } from "../model/node/cluster-network";
 import { allowedNetwork } from "../model/node/firewall";
 import { garbageDefaults } from "../model/node/garbage";
+import { publicAddressesMost } from "../model/node/public-addresses";
 import { wireguard } from "../model/node/wireguard";
 import { containerPatterns } from "../model/task/container";
 import { itemSetsSchema } from "./item-sets";
@@ -107,6 +108,10 @@ export const agentConfigSchema = z
      * name.
      */
     address: host,
+    /** Where visitors reach the node. undefined: its first global address of each family. */
+    publicAddresses: z.array(ipv4.or(z.ipv6())).max(publicAddressesMost).optional(),
+    /** The global address at which deploys log in. A cloud's NAT may hide it from the machine. */
+    sshAddress: z.string().optional(),
     ports: z
       .strictObject({
         api: port.default(defaultPorts.api),

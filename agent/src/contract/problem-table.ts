@@ -397,6 +397,22 @@ const rows = {
       page: "guides/domains",
       alert: { ofLostNode: "never" },
     },
+    dns: {
+      meaning:
+        "This load balancer cannot keep all records of its `dns`: the provider refuses, a name has foreign records, or a node has no public address.",
+      remedy:
+        "Follow the message. The master tries again by itself, and notices a repair in the zone within a minute.",
+      page: "guides/dns",
+      alert: { ofLostNode: "never" },
+    },
+    "dead-address": {
+      meaning:
+        "A domain of this load balancer still resolves to a lost or forgotten node, so a share of its visitors fails.",
+      remedy:
+        "Remove the address from the domain's records, or bring the node back. A load balancer with `dns` removes it by itself.",
+      page: "guides/dns",
+      alert: { ofLostNode: "never" },
+    },
     "own-certificate": {
       meaning:
         "A certificate in `https.certificates` expires within 14 days. The services whose domains it serves have the problem too. It is an error once it has expired.",

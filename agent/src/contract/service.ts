@@ -7,6 +7,7 @@ import { readinessPace } from "../model/task/health";
 import type { ShownProvision } from "../model/task/provision";
 import { stopCommands, type StopReason } from "../model/task/stop";
 import { containerProblems } from "./container";
+import { dnsProblems, type DnsView } from "./dns";
 import { domainProblems, type RoutesView } from "./domain";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
@@ -52,6 +53,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ),
   ...portProblems(service),
   ...domainProblems(service),
+  ...dnsProblems(service),
   ...within("health", checkProblems(service.health, service.ports)),
   ...within("readiness", checkProblems(service.readiness, service.ports)),
   ...within("container", containerProblems(service.container ?? {})),
@@ -297,6 +299,8 @@ export interface ServiceView {
   readonly maintenance?: true;
   /** undefined: the service has no `domains`. */
   readonly routes?: RoutesView | undefined;
+  /** undefined: the service has no `dns`. */
+  readonly dns?: DnsView | undefined;
   /**
    * The job that must succeed before this version starts (`beforeUpdate`). undefined: none is
    * awaited.

@@ -185,6 +185,8 @@ export interface NodeView {
   readonly total?: Resources | undefined;
   readonly used?: Resources | undefined;
   readonly tasks?: number | undefined;
+  /** Where visitors reach it. undefined: its agent has not attached, or knows no such address. */
+  readonly publicAddresses?: readonly string[] | undefined;
   /** Days until the node's certificate ends, by the master's clock. undefined: its agent has not said. */
   readonly certificateDaysLeft?: number | undefined;
   /** The same for the authority that signed it. */

@@ -19,6 +19,7 @@ import { AlertsFramework } from "./alerts/alerts";
 import { alertsFramework } from "./alerts/commands";
 import type { AlertsWorld } from "./alerts/watch";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
+import { DnsFramework, dnsFramework, type DnsWorld } from "./dns/dns";
 import { DomainsFramework, domainsFramework } from "./domains/domains";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
@@ -46,6 +47,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   networkFramework,
   domainsFramework,
   requestsFramework,
+  dnsFramework,
 ];
 
 export const readAhead: ReadAhead = function* (state) {
@@ -58,6 +60,7 @@ export interface FrameworkAdapters {
   readonly catalog: Catalog;
   readonly authority: Authority;
   readonly resolver: Resolver;
+  readonly dns: DnsWorld;
   readonly alerts: AlertsWorld;
   readonly orderVolume: OrderVolume;
   readonly importCalls: ImportCalls;
@@ -81,11 +84,12 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       explainImage: (image, node) => images.explain(image, node),
       heldOn: (node) => jobs.heldOn(node),
     });
+    const dns = new DnsFramework(hostOf(dnsFramework.name), adapters, () => services);
     const certificates = new CertificatesFramework(
       // Version 0.2.0 stored certificates among the records of services.
       { ...hostOf(certificatesFramework.name), records: servicesHost.records },
       adapters,
-      { services: () => services, changed: () => domains.changed() },
+      { services: () => services, changed: () => domains.changed(), dns },
     );
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
       catalog,
@@ -99,6 +103,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
         expectHeir: (spec) => domains.successions.expect(spec),
         usersOf: (spec) => domains.successions.usersOf(spec),
       },
+      dns,
       facts,
       step: (step, at) => jobs.step(step, at),
       renewStep: (step) => jobs.renewStep(step),
@@ -109,6 +114,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const domains: DomainsFramework = new DomainsFramework(hostOf(domainsFramework.name), {
       services,
       certificates: certificates.ofDomains,
+      dns,
       owners: () => owners.commands.owners(),
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
@@ -128,6 +134,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [maintenance, new MaintenanceFramework(hostOf(maintenance), askMember)],
       [ownersFramework.name, owners],
       [domainsFramework.name, domains],
+      [dnsFramework.name, dns],
       [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);

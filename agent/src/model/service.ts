@@ -3,7 +3,8 @@ import { errorAlertField } from "./balancer/definition";
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, map, object, text, whole } from "./definition/field";
 import { instancesMost, scaleFields } from "./scale";
-import { domain, siteFields } from "./site";
+import { certifiedPattern, dnsFields } from "./dns";
+import { siteFields } from "./site";
 import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
 import { askedFields, healthInputFields } from "./task/health";
@@ -127,10 +128,10 @@ const authorityFields = {
 /** A certificate that the cluster gets and renews. */
 const certificateFields = {
   domains: list({
-    of: domain,
+    of: text({ pattern: certifiedPattern }),
     min: 1,
     max: 100,
-    says: "The domains, which must lead to the instances of this service. The first is the certificate's name.",
+    says: "The domains, which must lead to the instances of this service. The first is the certificate's name. A wildcard such as `*.example.org` needs `dns`.",
   }),
   ...authorityFields,
 } as const;
@@ -357,6 +358,7 @@ export const serviceFields = {
     withoutIt: "that master raises no alert for failed requests",
     says: "Only for the service of a `covey_load_balancer`, which sets it from its own `error_alert`.",
   }),
+  ...dnsFields,
   rebalance: flag({
     inPlace: true,
     optional: true,

@@ -9,8 +9,8 @@ export interface Authority {
   /** The host names of the first certificate in the PEM text, also those such as `*.example.org`. */
   namesOf(pem: string): readonly string[];
   /**
-   * Gets a certificate. The authority checks each domain by HTTP (`http-01`), and whoever serves the
-   * domain must answer. Rejects with AuthorityError.
+   * Gets a certificate. The authority checks each domain that `byDns` does not name by HTTP
+   * (`http-01`), and whoever serves the domain must answer. Rejects with AuthorityError.
    */
   order(order: CertificateOrder): Promise<IssuedCertificate>;
   /**
@@ -51,6 +51,20 @@ export interface CertificateOrder {
    * same certificate instead of another one. If it rejects, nothing is issued.
    */
   readonly placed: (url: string) => Promise<void>;
+  /** The domains that are proven by TXT records (`dns-01`), as every wildcard must be. */
+  readonly byDns?: ProofByDns | undefined;
+}
+
+export interface ProofByDns {
+  readonly domains: readonly string[];
+  /** Resolves when all name servers have the records, to the call that removes them. */
+  publish(proofs: readonly Proof[]): Promise<() => void>;
+}
+
+/** A TXT record. A name and its wildcard have two texts under one name. */
+export interface Proof {
+  readonly name: string;
+  readonly text: string;
 }
 
 export interface IssuedCertificate {

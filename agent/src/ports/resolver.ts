@@ -5,6 +5,6 @@ export interface Resolver {
    * within some seconds.
    */
   resolve(name: string): Promise<readonly string[]>;
-  /** As `resolve`, for IPv6. Covey does not use these addresses, but certificate authorities do. */
+  /** As `resolve`, for IPv6. Nodes do not use these addresses, but visitors and authorities do. */
   resolveIpv6?(name: string): Promise<readonly string[]>;
 }

@@ -281,6 +281,7 @@ export class CoveyNode {
       failedChecks: this.failedChecks,
       refusedLinks: this.refusedLinks,
       certificateEnds: this.options.certificateEnds?.(),
+      publicAddresses: this.options.publicAddresses?.(),
       startedAtMs,
     });
   }

@@ -28,6 +28,8 @@ export interface NodeOptions {
   readonly platform?: string;
   /** As in `NodeInfo`. */
   readonly isolation?: string | undefined;
+  /** As in `NodeInfo`. A machine may get its IPv6 address after the agent has started. */
+  readonly publicAddresses?: () => readonly string[] | undefined;
   /** The ports on which the agent and its Consul listen. No task gets them. */
   readonly ownPorts?: readonly number[];
   readonly membership: MembershipOptions;

@@ -23,6 +23,7 @@ export function nodeInfoOf(
     | "refusedLinks"
     | "startedAtMs"
     | "certificateEnds"
+    | "publicAddresses"
   >,
 ): NodeInfo {
   const { record, resources, reserved, attributes, platform, isolation, ownPorts } = options;

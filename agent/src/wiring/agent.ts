@@ -14,6 +14,7 @@ import { findOwnAddress, watchOwnAddress } from "../adapters/system/own-address"
 import { raisePriority } from "../adapters/system/priority";
 import { createProber } from "../adapters/system/prober";
 import { systemRandom } from "../adapters/system/random";
+import { openZone } from "../adapters/dns/open-zone";
 import { systemResolver } from "../adapters/system/resolver";
 import { startWatchdog } from "../adapters/system/watchdog";
 import { TlsHolder } from "../adapters/tls/holder";
@@ -44,6 +45,7 @@ import {
   dockerOptions,
   gossipKeys,
   nodeOptions,
+  clusterIdOf,
 } from "./settings";
 
 /**
@@ -178,6 +180,7 @@ function worldOf(context: PartContext, parts: Parts): Omit<NodeWorld, "transport
       resolver,
       alerts,
       authority: acmeAuthority,
+      dns: { cluster: clusterIdOf(config), openZone },
     }),
   };
 }

@@ -1,4 +1,5 @@
 /** Derives the options of the node, of Docker and of Consul from the agent's configuration. */
+import { X509Certificate } from "node:crypto";
 import { join } from "node:path";
 import type { ConsulCatalogOptions } from "../adapters/consul/catalog/catalog";
 import { consulPortsOf } from "../adapters/consul/process/managed-consul";
@@ -7,6 +8,8 @@ import type { DockerOptions } from "../adapters/docker/docker";
 import { connectLogDriver } from "../adapters/docker/log-driver";
 import { systemClock } from "../adapters/system/clock";
 import { readGpus, readMachine } from "../adapters/system/machine";
+import { ownAddresses } from "../adapters/system/own-addresses";
+import { canonicalAddress, publicAddressesOf } from "../model/node/public-addresses";
 import { raisePriority } from "../adapters/system/priority";
 import type { TlsHolder } from "../adapters/tls/holder";
 import { defaultElection } from "../cluster/election/election";
@@ -78,6 +81,7 @@ export function nodeOptions(
     attributes: config.attributes,
     platform: platformOfMachine(process.arch),
     isolation: config.network?.isolation,
+    publicAddresses: () => publicAddressesBy(config),
     membership: membershipPresets[config.preset],
     election: defaultElection,
     garbage: config.garbage,
@@ -89,6 +93,19 @@ export function nodeOptions(
     pid: process.pid,
     votes: (isVoter) => raisePriority(process.pid, isVoter),
   };
+}
+
+function publicAddressesBy(config: AgentConfig): readonly string[] | undefined {
+  const { publicAddresses, sshAddress = "", address } = config;
+  if (publicAddresses) return publicAddresses.map(canonicalAddress);
+  const found = publicAddressesOf([sshAddress, address], ownAddresses());
+  return found.length > 0 ? found : undefined;
+}
+
+/** A rotation of the secrets keeps the first authority's fingerprint, and so does a restore. */
+export function clusterIdOf({ origin, tls }: AgentConfig): string {
+  const first = origin ?? new X509Certificate(tls.ca).fingerprint256;
+  return first.replaceAll(":", "").slice(0, 16).toLowerCase();
 }
 
 /** A managed Consul knows each agent by its node's name. */

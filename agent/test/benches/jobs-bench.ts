@@ -28,20 +28,24 @@ export class JobsBench extends MasterBench {
     return this.acting.control;
   }
 
+  get masterAddress(): string {
+    return nodeInfo(this.term % 2 === 0 ? "n2" : "n1").address;
+  }
+
   get jobs(): JobsCommands {
     return this.control.commandsOf(jobsFramework);
   }
 
   /** The mesh has lost the node. Its tasks go on. */
-  async lose(node: string): Promise<void> {
+  async lose(node: string, forMs = 60_000): Promise<void> {
     this.agent(node).cut();
     this.turn(this.acting, node, "dead");
-    await this.pass(60_000);
+    await this.pass(forMs);
   }
 
   async find(node: string): Promise<void> {
     this.turn(this.acting, node, "alive");
-    this.agent(node).attach(nodeInfo(this.term % 2 === 0 ? "n2" : "n1").address);
+    this.agent(node).attach(this.masterAddress);
     await this.pass(1000);
   }
 

@@ -25,6 +25,7 @@ import { version } from "../../src/contract/version";
 import type { Store } from "../../src/ports/store";
 import { MigratingStore } from "../../src/runtime/migrating-store";
 import { MemoryStore } from "../fakes/memory-store";
+import { MemoryZone } from "../fakes/memory-zone";
 import { ScriptedAuthority } from "../fakes/scripted-authority";
 import { RecordedNotices } from "../fakes/recorded-notices";
 import { SeededRandom } from "../fakes/seeded-random";
@@ -38,6 +39,7 @@ export class ObedientAgent {
   readonly heard: MasterMessage[] = [];
   resources = resources();
   attributes: Readonly<Record<string, string>> = {};
+  publicAddresses: readonly string[] | undefined;
   version = version;
   closed: string | undefined;
   /** The image id that the registry has for each tag. '': no image is pulled. */
@@ -62,8 +64,13 @@ export class ObedientAgent {
       closed: (reason) => (this.closed = reason),
     });
     this.stream = stream;
-    const { resources: offered, attributes } = this;
-    const node = nodeInfo(this.name, { resources: offered, attributes, version: this.version });
+    const { resources: offered, attributes, publicAddresses, version: own } = this;
+    const node = nodeInfo(this.name, {
+      resources: offered,
+      attributes,
+      publicAddresses,
+      version: own,
+    });
     stream.send({ kind: "attach", node, tasks: [...this.tasks.values()] });
   }
 
@@ -158,6 +165,8 @@ export class MasterBench {
 
   readonly notifier = new RecordedNotices();
   readonly authority = new ScriptedAuthority(this.clock);
+  /** The zone of every load balancer with `dns`. */
+  readonly zone = new MemoryZone();
   /** Addresses of domains. */
   readonly dns = new Map<string, string[]>();
   /** For the masters that begin later. undefined: nodes have no self-test. */
@@ -182,6 +191,7 @@ export class MasterBench {
       askSelfTest: this.askSelfTest,
       catalog: this.catalog,
       authority: this.authority,
+      dns: { cluster: "test", openZone: () => this.zone },
       resolver: {
         resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
         resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),

@@ -21,6 +21,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
     },
   },
   resolver: { resolve: absent },
+  dns: { cluster: "test", openZone: () => ({ read: absent, change: absent }) },
   orderVolume: absent,
   importCalls: { offer: absent, send: absent },
   askMember: absent,

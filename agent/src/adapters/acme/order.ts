@@ -8,6 +8,7 @@ import {
   AuthorityError,
   type CertificateOrder,
   type IssuedCertificate,
+  type Proof,
 } from "../../ports/authority";
 import { ControlError } from "../../ports/control";
 import { Exchange, hostOf } from "./exchange";
@@ -109,7 +110,7 @@ async function issue(
     contact: emails.map((email) => `mailto:${email}`),
   });
   const placed = (await findOrder(client, order)) ?? (await newOrder(client, order, exchange));
-  await proveDomains(client, placed, hostOf(order.directory));
+  await proveDomains(client, placed, order);
   const proven = await client.getOrder(placed);
   if (proven.status === "ready") {
     const [commonName = ""] = domains;
@@ -159,13 +160,50 @@ async function newOrder(
 }
 
 /** Lets the authority ask each domain, and waits for its verdict. */
-async function proveDomains(client: Client, order: Order, who: string): Promise<void> {
-  let open = await unproven(client, order, order.authorizations);
-  for (const { identifier, challenges } of open) {
-    const challenge = challenges.find(({ type }) => type === "http-01");
-    if (!challenge) throw new AuthorityError(withoutHttp(who, identifier.value), { isFinal: true });
-    if (challenge.status === "pending") await client.completeChallenge(challenge);
+async function proveDomains(
+  client: Client,
+  order: Order,
+  { directory, byDns }: CertificateOrder,
+): Promise<void> {
+  const who = hostOf(directory);
+  const open = await unproven(client, order, order.authorizations);
+  const chosen = open.map((one) => ({ ...one, challenge: challengeOf(one, who, byDns) }));
+  const proofs: Proof[] = [];
+  for (const { identifier, challenge } of chosen.filter((one) => one.challenge.type === "dns-01")) {
+    const text = await client.getChallengeKeyAuthorization(challenge);
+    proofs.push({ name: `_acme-challenge.${identifier.value}`, text });
   }
+  const remove = proofs.length > 0 ? await byDns?.publish(proofs) : undefined;
+  try {
+    for (const { challenge } of chosen)
+      if (challenge.status === "pending") await client.completeChallenge(challenge);
+    await awaitVerdict(client, order, open, who);
+  } finally {
+    remove?.();
+  }
+}
+
+/** The authorization of a wildcard names its domain without the star (RFC 8555, 7.1.4). */
+function challengeOf(
+  { identifier, wildcard, challenges }: Authorization,
+  who: string,
+  byDns: CertificateOrder["byDns"],
+): Authorization["challenges"][number] {
+  const domain = wildcard ? `*.${identifier.value}` : identifier.value;
+  const [wanted, way] = byDns?.domains.includes(domain) ? ["dns-01", "DNS"] : ["http-01", "HTTP"];
+  const challenge = challenges.find(({ type }) => type === wanted);
+  if (challenge) return challenge;
+  const message = `${who} does not check ${domain} by ${way}: use another authority`;
+  throw new AuthorityError(message, { isFinal: true });
+}
+
+async function awaitVerdict(
+  client: Client,
+  order: Order,
+  asked: readonly Authorization[],
+  who: string,
+): Promise<void> {
+  let open = asked;
   for (let poll = 0; poll < polls.backoffAttempts; poll++) {
     open = await unproven(
       client,
@@ -191,10 +229,6 @@ async function unproven(
   for (const url of urls)
     found.push(...(await client.getAuthorizations({ ...order, authorizations: [url] })));
   return found.filter(({ status }) => status !== "valid");
-}
-
-function withoutHttp(who: string, domain: string): string {
-  return `${who} does not check ${domain} by HTTP: use another authority`;
 }
 
 function readCertificate(chain: string, { certificateKey }: CertificateOrder): IssuedCertificate {

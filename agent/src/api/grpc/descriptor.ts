@@ -150,7 +150,10 @@ function nodeMessages(): Messages {
       ownPorts: ["uint32", 11, "repeated"],
       certificateEnds: ["CertificateEnds", 12, "optional"],
       isolation: ["string", 13, "optional"],
+      publicAddresses: ["Addresses", 14, "optional"],
     }),
+    /** An empty list differs from none. */
+    Addresses: message({ all: ["string", 1, "repeated"] }),
     CertificateEnds: message({ nodeMs: ["double", 1], authorityMs: ["double", 2] }),
     Resources: message({
       cpus: ["double", 1],

@@ -197,7 +197,8 @@ export function decodeKeyRing(wire: WireMessage): KeyRing {
 }
 
 function encodeNodeInfo(node: NodeInfo): object {
-  return { ...node, attributes: toPairs(node.attributes) };
+  const publicAddresses = node.publicAddresses && { all: node.publicAddresses };
+  return { ...node, attributes: toPairs(node.attributes), publicAddresses };
 }
 
 /** Throws WireError. */
@@ -215,6 +216,7 @@ function decodeNodeInfo(wire: WireMessage): NodeInfo {
     platform: wire.optional("platform", (field) => wire.text(field)),
     isolation: wire.optional("isolation", (field) => wire.text(field)),
     ownPorts: decodeOwnPorts(wire),
+    publicAddresses: wire.optional("publicAddresses", (field) => wire.message(field).texts("all")),
     ...decodeCertificateEnds(wire),
   };
 }

@@ -95,6 +95,8 @@ export function drainWaits(
         return isOverdue || leaving === "members" ? [] : `task ${id} still runs`;
       const service = services.find(({ spec }) => spec.name === name);
       if (!service || ignored.includes(name)) return [];
+      if (service.dns?.leaving.includes(node))
+        return `service '${name}': ${service.dns.problem ?? "DNS may still lead visitors to the node"}`;
       return leaving === "members" ? waitForMember(service) : waitForInstance(service);
     });
 }

@@ -2,6 +2,7 @@
 import { claimsOf, formatTime, type RaisedProblem } from "../../contract/index";
 import { some } from "../../contract/text/domain-words";
 import { balancerOf } from "../../model/balancer/balancer";
+import { wildcardFor } from "../../model/dns";
 import type { ServiceSpec } from "../../model/service";
 import type { Authority } from "../../ports/authority";
 
@@ -35,7 +36,7 @@ export function isBrought(
     hostNames.get(balancer) ??
     new Set(broughtBy(balancer).flatMap((pem) => authority.namesOf(pem)));
   hostNames.set(balancer, names);
-  return names.has(domain) || names.has(domain.replace(/^[^.]+/, "*"));
+  return names.has(domain) || names.has(wildcardFor(domain));
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { CertificateView } from "../../contract/index";
+import { isWildcard, wildcardFor } from "../../model/dns";
 import { errorMessage } from "../../model/error-message";
 import type { Semaphore } from "../../model/semaphore";
-import { type Authority, AuthorityError } from "../../ports/authority";
+import { type Authority, AuthorityError, type Proof, type ProofByDns } from "../../ports/authority";
 import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
@@ -35,7 +36,18 @@ export interface Instances {
   hasUnready(service: string): boolean;
 }
 
+/** The records that the cluster keeps. */
+export interface OwnDns {
+  publicAddressesOf(node: string): readonly string[];
+  /** The domain's first records are on their way. */
+  isComing(domain: string): boolean;
+  canProve(domain: string): boolean;
+  /** As `ProofByDns.publish`, in the zone of the domain. */
+  prove(domain: string, proofs: readonly Proof[]): Promise<() => void>;
+}
+
 export interface CertificateParts {
+  readonly dns: OwnDns;
   readonly host: FrameworkHost;
   readonly records: CertificateRecords;
   readonly authority: Authority;
@@ -77,7 +89,8 @@ export class Certificate {
   covers(domains: readonly string[]): number {
     const { issued, domains: own } = this.stored;
     if (!issued || issued.notAfterMs <= this.now()) return 0;
-    return domains.filter((domain) => own.includes(domain)).length;
+    return domains.filter((domain) => own.includes(domain) || own.includes(wildcardFor(domain)))
+      .length;
   }
 
   /** Removes the record if nobody will miss it, and returns whether it has. */
@@ -214,16 +227,34 @@ export class Certificate {
     { services }: Wish,
     { thumbprint }: Account,
   ): Promise<DomainProblem | "instances are starting" | undefined> {
-    const { host, instances } = this.parts;
-    const nodes = new Set(services.flatMap((service) => instances.readyOn(service)));
-    const places = [...nodes].flatMap((node) => host.addressOf(node) ?? []);
+    const { dns } = this.parts;
+    const byHttp = this.stored.domains.filter((one) => !this.byDns()?.domains.includes(one));
+    const places = this.placesOf(services);
     const service = services.join("' and '");
     if (places.length === 0 || this.waitsForInstances(services)) return "instances are starting";
+    if (byHttp.some((domain) => dns.isComing(domain))) return "instances are starting";
     const answerers: Answerers = { service, places, thumbprint };
-    const checks = this.stored.domains.map((domain) => checkDomain(this.parts, domain, answerers));
+    const checks = byHttp.map((domain) => checkDomain(this.parts, domain, answerers));
     const problems = (await Promise.all(checks)).flatMap((one) => one ?? []);
     const [first] = problems;
     return first && { ...first, isDoubtful: problems.every(({ isDoubtful }) => isDoubtful) };
+  }
+
+  /** The addresses of the nodes with a ready instance, the public ones first. */
+  private placesOf(services: readonly string[]): string[] {
+    const { host, instances, dns } = this.parts;
+    const nodes = services.flatMap((service) => instances.readyOn(service));
+    const own = nodes.flatMap((node) => host.addressOf(node) ?? []);
+    return [...new Set([...nodes.flatMap((node) => dns.publicAddressesOf(node)), ...own])];
+  }
+
+  /** A certificate with a wildcard depends on the zone anyway, so all its names there use it. */
+  private byDns(): ProofByDns | undefined {
+    const { dns } = this.parts;
+    const wildcard = this.stored.domains.find(isWildcard);
+    if (wildcard === undefined) return undefined;
+    const domains = this.stored.domains.filter((one) => isWildcard(one) || dns.canProve(one));
+    return { domains, publish: (proofs) => dns.prove(wildcard, proofs) };
   }
 
   /** A domain may lead to every instance, and check and authority each pick any of them. */
@@ -261,6 +292,7 @@ export class Certificate {
         replaces: this.stored.issued?.chain,
         url,
         placed: place,
+        byDns: this.byDns(),
       });
       const renewMs = renewalMs({ notBeforeMs, notAfterMs }, this.now(), host.random.next());
       await this.save({
@@ -283,7 +315,10 @@ export class Certificate {
 
   private async noteRefusal(refusal: AuthorityError, wasDoubted: boolean): Promise<void> {
     const [objection] = refusal.objections;
-    const hint = objection && (await ipv6Hint(this.parts, objection.domain));
+    const isByHttp =
+      objection && !this.byDns()?.domains.some((one) => one.endsWith(objection.domain));
+    const places = this.placesOf(this.wish?.services ?? []);
+    const hint = isByHttp ? await ipv6Hint(this.parts, objection.domain, places) : undefined;
     const times = this.stored.refused?.times ?? 0;
     const refused = refusedBy(refusal, { times, wasDoubted, wallMs: this.now() });
     await this.save({

@@ -58,6 +58,7 @@ interface Others {
   readonly services: () => Services;
   /** The certificates of domains may have changed. */
   readonly changed: () => void;
+  readonly dns: CertificateParts["dns"];
 }
 
 /**
@@ -256,6 +257,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
       orders,
       accounts,
       instances: this.others.services(),
+      dns: this.others.dns,
     };
     const added = new Certificate({ ...parts, issued: () => this.deliver() }, id, stored);
     this.certificates.set(certificateKey(stored.directory, stored.domains), added);

@@ -1,11 +1,18 @@
 import type { CertificateView } from "../../contract/index";
+import { isWildcard, wildcardFor } from "../../model/dns";
 import type { ServiceSpec } from "../../model/service";
 import { hostsOf } from "../../model/site";
 import type { Authority } from "../../ports/authority";
+import { ControlError } from "../../ports/control";
 import { broughtUntilMs, isBrought } from "./brought";
 import type { Certificate } from "./certificate";
 import { secretOf } from "./own-secrets";
 import { type Asked, certificateKey, directoryOf } from "./wishes";
+
+/** false: it is the load balancer's certificate, whose wildcard covers the domain. */
+function isOwn({ terms }: Asked): boolean {
+  return !terms.domains.some(isWildcard);
+}
 
 interface Stock {
   /** Whether the stored certificates have been read. */
@@ -18,7 +25,7 @@ interface Stock {
 
 /**
  * The certificates of services' `domains`. Each domain has its own, so one that fails holds up no
- * other, and one that returns finds it again.
+ * other, and one that returns finds it again. Only those below a load balancer's wildcard share one.
  */
 export class DomainCertificates {
   private balancers: readonly ServiceSpec[] = [];
@@ -35,7 +42,7 @@ export class DomainCertificates {
   }
 
   asked(): Asked[] {
-    return this.domains.flatMap((domain) => this.askedFor(domain));
+    return this.domains.flatMap((domain) => this.askedFor(domain)).filter(isOwn);
   }
 
   knows({ servesDomains }: ServiceSpec): boolean {
@@ -86,15 +93,23 @@ export class DomainCertificates {
   /** Only the failing ones if there are any, because authorities limit how often they renew. */
   toRenew(spec: ServiceSpec): Certificate[] {
     const asked = hostsOf(spec).flatMap((domain) => this.askedFor(domain));
-    const all = asked.flatMap((one) => this.find(one) ?? []);
+    const [first] = asked;
+    if (first && !asked.some(isOwn))
+      throw new ControlError(
+        "conflict",
+        `its domains share the wildcard certificate of load balancer '${first.service}': run 'covey renew ${first.service}'`,
+      );
+    const all = asked.filter(isOwn).flatMap((one) => this.find(one) ?? []);
     const failing = all.filter((one) => one.view().problem !== undefined);
     return failing.length > 0 ? failing : all;
   }
 
   private askedFor(domain: string, balancers = this.balancers): Asked[] {
     return balancers.flatMap((balancer) => {
-      const { name: service, servesDomains } = balancer;
+      const { name: service, servesDomains, certificate } = balancer;
       if (!servesDomains?.https || isBrought(balancer, domain, this.authority)) return [];
+      if (certificate?.domains.includes(wildcardFor(domain)))
+        return { service, terms: certificate };
       return { service, terms: { ...servesDomains, domains: [domain] } };
     });
   }

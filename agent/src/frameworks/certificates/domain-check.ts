@@ -74,17 +74,22 @@ async function explain(
 }
 
 /**
- * A likely cause of the authority's objection to a domain that has passed the check, which uses
- * IPv4. undefined: the domain has no IPv6 address.
+ * A likely cause of the authority's objection to a domain that has passed the check, which is content
+ * with IPv4. undefined: the domain has no IPv6 address.
  */
 export async function ipv6Hint(
   { host, resolver }: World,
   domain: string,
+  places: readonly string[],
 ): Promise<string | undefined> {
   const found =
     (await resolver.resolveIpv6?.(domain).catch(tolerate(host, "resolving a domain"))) ?? [];
   if (found.length === 0) return undefined;
-  return `${domain} also has the IPv6 address ${some(found)}, which authorities try first: remove its AAAA record, unless that leads to the service, too`;
+  const astray = found.filter((address) => !places.includes(address));
+  const first = `${domain} also has the IPv6 address ${some(astray.length > 0 ? astray : found)}, which authorities try first`;
+  return astray.length > 0
+    ? `${first}: let its AAAA record lead to a node with a load balancer, or remove it`
+    : `${first}: port 80 must be open there too, and the load balancer needs 'address: "any"'`;
 }
 
 /** The first few, because a service may run on very many nodes. */

@@ -82,6 +82,7 @@ interface Others {
     broughtUntilMs(balancer: ServiceSpec, domain: string): number | undefined;
     ownOf(balancer: ServiceSpec, domain: string): Pick<DomainView, "notAfterMs" | "problem">;
   };
+  readonly dns: { addressesOf(domain: string): DomainView["addresses"] };
   readonly owners: () => Promise<OwnersView>;
 }
 
@@ -283,7 +284,7 @@ export class DomainsFramework implements Framework<DomainsCommands> {
         routes ? this.viewOf(claim, { spec, routes, balancers }) : this.ownViewOf(claim, spec),
       );
     });
-    return views.sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+    return views.map((one) => ({ ...one, addresses: this.others.dns.addressesOf(one.domain) })).sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
   }
 
   private viewOf(claim: Claim, { spec, routes, balancers }: Seen): DomainView {

@@ -106,6 +106,10 @@ interface ServicesWorld {
     /** The visitors for whom a removed service must run on. */
     usersOf(spec: ServiceSpec): readonly string[];
   };
+  readonly dns?: {
+    leaving(spec: ServiceSpec): readonly string[];
+    view(spec: ServiceSpec): ServiceView["dns"];
+  };
   readonly jobs?: () => readonly Client[];
   /** Throws ControlError if the data of volumes needs the service. */
   readonly refuseRemoval?: (service: string) => void;
@@ -722,10 +726,12 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   private publishingOf(
     stored: ServiceSpec,
-  ): Pick<ServiceView, "certificate" | "routes" | "maintenance"> {
+  ): Pick<ServiceView, "certificate" | "routes" | "maintenance" | "dns"> {
     const certificate = this.world.certificates?.view(stored);
     const routes = this.world.domains?.view(stored);
+    const dns = this.world.dns?.view(stored);
     return {
+      ...(dns && { dns }),
       ...(certificate && { certificate }),
       ...(routes && { routes }),
       ...(stored.maintenance && { maintenance: true }),
@@ -794,6 +800,7 @@ function masterKnown(host: FrameworkHost, world: ServicesWorld, homes: HomeRecor
     hasSelfTests: world.askSelfTest !== undefined,
     asksFolders: world.askFolders !== undefined,
     homes,
+    leavingDns: (spec) => world.dns?.leaving(spec) ?? [],
     supply: () => host.supply(),
     declaredSupply: (name) => host.pool?.declaredSupply(name) ?? host.supply(),
     isRoomComing: (sight) => wantsOf(sight).some((want) => host.pool?.isRoomComing(want)),

@@ -27,6 +27,7 @@ export function nodeViews(
     ...admittedPart(kernel, name, byName.get(name)),
     ...attachedPart(kernel, name),
     ...daysLeft(kernel.nodes().get(name)?.info?.certificateEnds, wallMs),
+    publicAddresses: kernel.nodes().get(name)?.info?.publicAddresses,
     ...(isOverdue(kernel, name) && { overdue: true }),
     deactivated: kernel.isDeactivated(name),
     gone: kernel.isGone(name),

@@ -66,6 +66,8 @@ export function exitFromScope(
     // The holder of a domain's port 80 answers every challenge, and a load balancer gets all keys.
     certificate: spec.certificate,
     servesDomains: spec.servesDomains,
+    // The master calls the server that it names, and leads the names of all scopes to this service.
+    dns: spec.dns ?? spec.dnsSecret,
     // The master and the node make these requests, and isolation restricts neither.
     notify: spec.notify,
     artifacts: provision.artifacts?.length,

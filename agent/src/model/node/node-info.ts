@@ -8,6 +8,8 @@ import type { CertificateEnds } from "./tls";
 export interface NodeInfo {
   readonly name: string;
   readonly address: string;
+  /** Where visitors reach it. Empty: it shall get none. undefined: no such address is known. */
+  readonly publicAddresses?: readonly string[] | undefined;
   readonly resources: Resources;
   /** The part of `resources` that the node's configuration reserves for roles. undefined: none. */
   readonly reserved?: readonly Portion[] | undefined;

@@ -31,7 +31,10 @@ export interface Parts {
   /** The core and the built-in frameworks get these members from single parts. */
   readonly world: Pick<NodeWorld, "containers" | "volumes" | "addresses" | "watchRequests">;
   readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul" | "consulVersion">;
-  readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
+  readonly adapters: Omit<
+    FrameworkAdapters,
+    "catalog" | "authority" | "resolver" | "alerts" | "dns"
+  >;
 }
 
 /**

@@ -65,6 +65,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly prepare?: boolean | cdktf.IResolvable;
   /**
+  * IPv4 and IPv6 addresses at which visitors reach the node. A load balancer with `dns` puts them into the records of its domains. Empty: none. Default: for each family, the SSH address if it is public, or else a public address that the machine has.
+  */
+  readonly publicAddresses?: string[];
+  /**
   * What the node offers. Default: what the agent finds on the machine.
   */
   readonly resources?: NodeResources;
@@ -3336,6 +3340,7 @@ export class Node extends cdktf.TerraformResource {
     this._name = config.name;
     this._network.internalValue = config.network;
     this._prepare = config.prepare;
+    this._publicAddresses = config.publicAddresses;
     this._resources.internalValue = config.resources;
     this._runtime = config.runtime;
     this._ssh.internalValue = config.ssh;
@@ -3585,6 +3590,22 @@ export class Node extends cdktf.TerraformResource {
     return this._prepare;
   }
 
+  // public_addresses - computed: false, optional: true, required: false
+  private _publicAddresses?: string[];
+  public get publicAddresses() {
+    return this.getListAttribute('public_addresses');
+  }
+  public set publicAddresses(value: string[]) {
+    this._publicAddresses = value;
+  }
+  public resetPublicAddresses() {
+    this._publicAddresses = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get publicAddressesInput() {
+    return this._publicAddresses;
+  }
+
   // resources - computed: false, optional: true, required: false
   private _resources = new NodeResourcesOutputReference(this, "resources");
   public get resources() {
@@ -3695,6 +3716,7 @@ export class Node extends cdktf.TerraformResource {
       name: cdktf.stringToTerraform(this._name),
       network: nodeNetworkToTerraform(this._network.internalValue),
       prepare: cdktf.booleanToTerraform(this._prepare),
+      public_addresses: cdktf.listMapper(cdktf.stringToTerraform, false)(this._publicAddresses),
       resources: nodeResourcesToTerraform(this._resources.internalValue),
       runtime: cdktf.stringToTerraform(this._runtime),
       ssh: nodeSshToTerraform(this._ssh.internalValue),
@@ -3788,6 +3810,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      public_addresses: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._publicAddresses),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       resources: {
         value: nodeResourcesToHclTerraform(this._resources.internalValue),

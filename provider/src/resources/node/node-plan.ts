@@ -145,7 +145,9 @@ function planAddress(
 function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unknown {
   const { name, address, data_dir, docker_socket, docker, resources, attributes, prepare } = plan;
   const given = { name, address, data_dir, docker_socket, docker, resources, attributes, prepare };
-  const parts = { encryption: plan.encryption, network: plan.network, logs: plan.logs };
+  const { encryption, network, logs, public_addresses: publicAddresses, ssh } = plan;
+  const sshHost = isUnknown(ssh) ? UNKNOWN : (ssh?.host ?? "");
+  const parts = { encryption, network, logs, publicAddresses, sshHost };
   const firewall = planFirewall(plan);
   if (key === undefined || !allKnown(given) || !allKnown(parts) || isUnknown(firewall))
     return UNKNOWN;

@@ -355,6 +355,8 @@ function factsOf(plan: NodeModel): NodeFacts {
   return {
     name: plan.name,
     address: present(plan.address, "address"),
+    publicAddresses: plan.public_addresses,
+    sshHost: plan.ssh?.host,
     dataDir: present(plan.data_dir, "data_dir"),
     dockerSocket: plan.docker_socket,
     resources: offeredResources(plan.resources, plan.docker),

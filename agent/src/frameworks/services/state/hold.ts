@@ -15,6 +15,7 @@ export interface Hold {
     | "self-test"
     | "back-off"
     | "drain"
+    | "dns"
     | "homes"
     | "room-coming"
     | "old-ending";

@@ -74,6 +74,8 @@ export interface MasterKnown {
   /** Whether the master answers the request `folders`. */
   readonly asksFolders: boolean;
   readonly homes: HomesKnown;
+  /** The draining nodes to which DNS may still lead the visitors of this load balancer. */
+  leavingDns?(spec: ServiceSpec): readonly string[];
   supply(): Supply;
   /** The supply if all tasks that yield, or are above a `min`, gave way to this service. */
   declaredSupply(service: string): Supply;

@@ -1,4 +1,4 @@
-import { isolations, type RawAgentConfig } from "@covey/agent/contract";
+import { isGlobalAddress, isolations, type RawAgentConfig } from "@covey/agent/contract";
 import { digestOf } from "../../../connection";
 import type { KeyPair, NodeCertificateRequest } from "../../../connection";
 import { inputOf } from "../../defined/convert";
@@ -16,6 +16,8 @@ import { reservedConfig, setsConfig } from "./reserved-config";
 export interface NodeFacts {
   readonly name: string;
   readonly address: string;
+  readonly publicAddresses?: NodeModel["public_addresses"];
+  readonly sshHost?: string | undefined;
   readonly dataDir: string;
   readonly dockerSocket: string;
   readonly resources: NodeModel["resources"];
@@ -53,6 +55,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     datacenter: key.datacenter,
     node: name,
     address,
+    ...publicConfig(facts),
     voters: key.voters,
     ...(key.founders && { founders: [...key.founders] }),
     dataDir: facts.dataDir,
@@ -138,6 +141,13 @@ function hashOf(config: object): string {
 function without(value: unknown, ...names: readonly string[]): unknown {
   if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name)));
+}
+
+/** The agent finds the addresses that its machine has by itself. */
+function publicConfig(facts: NodeFacts): Pick<RawAgentConfig, "publicAddresses" | "sshAddress"> {
+  const { publicAddresses, sshHost = "", address } = facts;
+  if (publicAddresses) return { publicAddresses: [...publicAddresses] };
+  return sshHost !== address && isGlobalAddress(sshHost) ? { sshAddress: sshHost } : {};
 }
 
 function encryptionConfig({ encryption }: NodeFacts): Pick<RawAgentConfig, "encryption"> {

@@ -80,6 +80,7 @@ async function nodeModel(
     name: access.node,
     ...(cluster === undefined ? {} : { cluster }),
     address: config.address,
+    public_addresses: config.publicAddresses ?? null,
     docker_socket: config.docker?.socket ?? "/var/run/docker.sock",
     resources: resourcesOf(config.resources ?? {}),
     attributes: isEmpty(config.attributes ?? {}) ? null : (config.attributes ?? null),

@@ -1,3 +1,4 @@
+import { leavingDnsMs } from "@covey/agent/contract";
 import type { CoveyClient } from "../../../client";
 import { reasonOf } from "../../../connection";
 import { PluginError } from "../../../plugin";
@@ -21,11 +22,12 @@ export interface DrainOptions extends Removal {
  * @param tasks number of tasks on the node
  * @throws PluginError after the user's interrupt or the deadline
  */
-export async function drainNode(options: DrainOptions, tasks: number): Promise<void> {
-  const { access, name, deadline, info, note } = options;
+export async function drainNode(given: DrainOptions, tasks: number): Promise<void> {
+  const { access, name, deadline, info, note } = given;
   if (tasks === 0) return;
-  info(`moving ${countOf(tasks)} to other nodes, for at most ${longestMs(options) / 1000} s`);
   const cluster = clusterClient(access, [access.api, ...othersOf(access)]);
+  const options = await withTimeForDns(cluster, given);
+  info(`moving ${countOf(tasks)} to other nodes, for at most ${longestMs(options) / 1000} s`);
   try {
     const wasDrained = await begun(cluster, options);
     const left = await remaining(options, tasks);
@@ -40,6 +42,14 @@ export async function drainNode(options: DrainOptions, tasks: number): Promise<v
   } finally {
     cluster.close();
   }
+}
+
+/** A load balancer with `dns` serves until its node has left the records. The drain reports a failure. */
+async function withTimeForDns(cluster: CoveyClient, options: DrainOptions): Promise<DrainOptions> {
+  const { timing } = options;
+  const call = { signal: AbortSignal.timeout(timing.noMasterMs) };
+  const moreMs = await cluster.services(call).then(leavingDnsMs, () => 0);
+  return { ...options, timing: { ...timing, drainMs: timing.drainMs + moreMs } };
 }
 
 /**

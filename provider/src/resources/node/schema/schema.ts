@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import {
   attributes,
   custom,
@@ -12,7 +13,12 @@ import {
 } from "../../../plugin";
 import type { Model, PlanModel } from "../../../plugin";
 import { allowedNetwork, containerPatterns, limits, wireguard } from "@covey/agent/contract";
-import { clusterNetwork, isolations, networkRange } from "@covey/agent/contract";
+import {
+  clusterNetwork,
+  isolations,
+  networkRange,
+  publicAddressesMost,
+} from "@covey/agent/contract";
 import type { Fields } from "@covey/agent/contract";
 import { type NodeName, protections } from "../../../connection";
 import { attributesOf } from "../../defined/attributes";
@@ -34,6 +40,12 @@ const network = custom<string>(allowedNetwork.rule, (text) =>
 
 const ofRange = custom<string>(networkRange.rule, (text) =>
   networkRange.test(text) ? undefined : `${JSON.stringify(text)} is not ${networkRange.rule}`,
+);
+
+const ipAddress = custom<string>("an IPv4 or IPv6 address", (text) =>
+  isIP(text) === 0 || text.includes("%")
+    ? `${JSON.stringify(text)} is not an IPv4 or IPv6 address`
+    : undefined,
 );
 
 const mebibytes = { kind: "whole", optional: true, min: 16, max: 1_000_000_000 } as const;
@@ -69,6 +81,12 @@ export const nodeSchema = {
       validators: [hostAddress()],
       description:
         "IPv4 address or DNS name that every node, every container and the machine Terraform runs on can reach. A voter gets it from the cluster. Each client resolves a name by itself, and again after it changes; a container needs an IPv4 address. If the machine does not have the address, the node gets its own Docker network (a /24 with this address as gateway).",
+    }),
+    public_addresses: list(types.string, {
+      optional: true,
+      validators: [sizeBetween(0, publicAddressesMost), eachElement(ipAddress)],
+      description:
+        "IPv4 and IPv6 addresses at which visitors reach the node. A load balancer with `dns` puts them into the records of its domains. Empty: none. Default: for each family, the SSH address if it is public, or else a public address that the machine has.",
     }),
     data_dir: string({
       optional: true,

@@ -13,6 +13,7 @@ import { selfTest } from "./broken-nodes";
 import { drain } from "./drained-instance";
 import { drainedHome, homes } from "./homes";
 import { imageFolders } from "./image-folders";
+import { leavingDns } from "./leaving-dns";
 import { oldEnding } from "./old-ending";
 import { promotion } from "./promotion";
 import { roomComing } from "./room-coming";
@@ -37,6 +38,7 @@ const rules: readonly Rule[] = [
   { holdOf: backOff, onOffers: true },
   { holdOf: drainedHome },
   { holdOf: drain },
+  { holdOf: leavingDns },
   { holdOf: homes },
   { holdOf: roomComing },
   { holdOf: oldEnding },
