@@ -10,6 +10,7 @@ import { projectEnvironment } from "./project-environment";
 /** These commands print the answer of the API's call of the same name. */
 type Listing =
   | "backups"
+  | "domains"
   | "images"
   | "jobs"
   | "nodes"

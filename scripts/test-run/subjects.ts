@@ -37,6 +37,13 @@ export const subjects: readonly Subject[] = [
     tests: "removed-node",
   },
   { sources: agent("adapters/dns/"), tests: "dns-providers" },
+  {
+    sources: [
+      ...agent("adapters/dns/ adapters/acme/ frameworks/dns/ frameworks/certificates/ cli/power/"),
+      ...provider("resources/load-balancer/"),
+    ],
+    tests: "front-door",
+  },
   { sources: agent("compat/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent(

@@ -167,6 +167,7 @@ export class MasterBench {
   readonly authority = new ScriptedAuthority(this.clock);
   /** The zone of every load balancer with `dns`. */
   readonly zone = new MemoryZone();
+  readonly zoneSecrets: string[] = [];
   /** Addresses of domains. */
   readonly dns = new Map<string, string[]>();
   /** For the masters that begin later. undefined: nodes have no self-test. */
@@ -191,7 +192,9 @@ export class MasterBench {
       askSelfTest: this.askSelfTest,
       catalog: this.catalog,
       authority: this.authority,
-      dns: { cluster: "test", openZone: () => this.zone },
+      dns: { cluster: "test", openZone: (_, secret) => {
+ this.zoneSecrets.push(secret);
+ return this.zone; } },
       resolver: {
         resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
         resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),

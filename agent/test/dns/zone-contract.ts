@@ -1,4 +1,5 @@
 /** What the master expects of every provider. */
+/* eslint-disable jest/no-export -- the test of each provider runs these */
 import { changedValuesMost, type DnsZone, type RecordSet } from "../../src/ports/dns-zone";
 
 /** So many A records, `filler-N`, are in the zone before the tests: they need several pages. */

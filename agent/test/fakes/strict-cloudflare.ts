@@ -76,6 +76,10 @@ export class StrictCloudflare {
     if (method === "GET" && pathname === "/client/v4/zones")
       return { result: query.get("name") === "example.test" ? [{ id: "z1" }] : [] };
     if (method !== "GET" || pathname !== records) throw new Refusal(404, 7003, "No route");
+    return this.page(query);
+  }
+
+  private page(query: URLSearchParams): object {
     const [page, size] = [Number(query.get("page") ?? 1), Number(query.get("per_page") ?? 100)];
     return {
       result: this.records.slice((page - 1) * size, page * size),

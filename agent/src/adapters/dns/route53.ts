@@ -10,8 +10,6 @@ import { refuseLarger, setsOf, type SingleRecord } from "./record-sets";
 const lists = ["ResourceRecordSet", "ResourceRecord"];
 const parser = new XMLParser({
   parseTagValue: false,
-  // Also turns `&#34;` into a quote.
-  htmlEntities: true,
   isArray: (name) => lists.includes(name),
 });
 

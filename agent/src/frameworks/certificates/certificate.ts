@@ -42,6 +42,7 @@ export interface OwnDns {
   /** The domain's first records are on their way. */
   isComing(domain: string): boolean;
   canProve(domain: string): boolean;
+  failureOf(domain: string): string | undefined;
   /** As `ProofByDns.publish`, in the zone of the domain. */
   prove(domain: string, proofs: readonly Proof[]): Promise<() => void>;
 }
@@ -233,6 +234,9 @@ export class Certificate {
     const service = services.join("' and '");
     if (places.length === 0 || this.waitsForInstances(services)) return "instances are starting";
     if (byHttp.some((domain) => dns.isComing(domain))) return "instances are starting";
+    const [failure] = this.stored.domains.filter(isWildcard).flatMap((one) => dns.failureOf(one) ?? []);
+    if (failure !== undefined)
+      return { why: `a wildcard is proven by a DNS record, but ${failure}`, isDoubtful: false };
     const answerers: Answerers = { service, places, thumbprint };
     const checks = byHttp.map((domain) => checkDomain(this.parts, domain, answerers));
     const problems = (await Promise.all(checks)).flatMap((one) => one ?? []);

@@ -87,7 +87,7 @@ describe("the records of a domain", () => {
 
   it("are not changed by a call of a deposed master that arrives late", async () => {
     await serve("shop", shop);
-    const { promise: arrived, resolve: arrive } = Promise.withResolvers<void>();
+    const { promise: arrived, resolve: arrive } = Promise.withResolvers<undefined>();
     zone.before = () => {
       zone.before = () => undefined;
       return arrived;
@@ -97,7 +97,7 @@ describe("the records of a domain", () => {
     await world.changeMaster();
     await cluster.pass(10_000);
     const { length } = zone.made;
-    arrive();
+    arrive(undefined);
     await cluster.pass(60_000);
     expect([zone.made.length, zone.valuesOf(shop)]).toEqual([length, all.map(ipv4)]);
   });
@@ -167,6 +167,13 @@ describe("the records of a domain", () => {
     expect([zone.valuesOf(shop), frontsOn("n1")]).toEqual([all.map(ipv4), before]);
     const shown = [world.bench.view("front"), [...cluster.agent("n1").tasks.values()]];
     expect(JSON.stringify(shown)).not.toContain("bmV3");
+  });
+
+  it("keep the present secret through a rollback", async () => {
+    await front({ ...dns, revision: "2", dnsSecret: "bmV3" });
+    await cluster.settled(world.bench.services.rollbackService("front"));
+    await cluster.pass(5000);
+    expect(cluster.zoneSecrets).toEqual([dns.dnsSecret, "bmV3"]);
   });
 
   it("name a node without a known address, but not one that shall get no visitors", async () => {
@@ -252,6 +259,17 @@ describe("a wildcard certificate", () => {
     await expect(renewal).rejects.toThrow("'covey renew front'");
   });
 
+  it("is not ordered while the zone cannot be changed, and says why", async () => {
+    zone.before = () => {
+      throw new ZoneError("it is down");
+    };
+    await front({ ...dns, certificate });
+    expect([cluster.authority.orders, world.bench.view("front").certificate?.problem]).toEqual([
+      [],
+      expect.stringContaining("it is down"),
+    ]);
+  });
+
   it("covers one label, and its record hides behind no other", async () => {
     zone.put("mail.pr.example.org", "MX", "x");
     await front({ ...dns, certificate });
@@ -264,7 +282,7 @@ describe("a wildcard certificate", () => {
 
   it("is no reason to resolve another domain before its records have spread", async () => {
     await front();
-    const { read } = cluster.notifier;
+    const read = cluster.notifier.read.bind(cluster.notifier);
     const asked: number[] = [];
     cluster.notifier.read = (url) => {
       asked.push(cluster.clock.nowMs());

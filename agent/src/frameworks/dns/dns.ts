@@ -72,7 +72,7 @@ export class DnsFramework implements Framework<DnsCommands> {
       new RetryLoop(host, {
         name: "keeping DNS records",
         pauseMs: keepEveryMs,
-        attempt: () => Promise.resolve(this.keep()),
+        attempt: () => this.keep(),
         isLeft: () => this.now().keepers.size > 0,
       }),
       new RetryLoop(host, {
@@ -139,6 +139,11 @@ export class DnsFramework implements Framework<DnsCommands> {
     return this.keepersOf(domain).length > 0;
   }
 
+  /** Why the domain's zone cannot be changed at present. */
+  failureOf(domain: string): string | undefined {
+    return this.keepersOf(domain)[0]?.failure;
+  }
+
   /** As `CertificateOrder.byDns.publish`. */
   async prove(domain: string, proofs: readonly Proof[]): Promise<() => void> {
     const [keeper] = this.keepersOf(domain);
@@ -190,8 +195,10 @@ export class DnsFramework implements Framework<DnsCommands> {
     return !this.host.recovering() && !this.host.unread();
   }
 
-  private keep(): void {
+  /** It waits for no zone, so one that hangs holds up no other. */
+  private keep(): Promise<void> {
     if (this.isSure) for (const keeper of this.now().keepers.values()) keeper.keep();
+    return Promise.resolve();
   }
 
   private servedIn(key: string): Served {

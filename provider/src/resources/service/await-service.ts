@@ -90,6 +90,11 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
       `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' rolls it back.`,
     ];
   const unpublished = unpublishedOf(view);
+  if (view.dns?.problem !== undefined && unpublished?.problem === undefined)
+    return [
+      `'${name}' does not keep all its DNS records`,
+      `The reason: ${view.dns.problem}.\n\nThe cluster keeps trying: 'covey status' shows the problem until it is mended.`,
+    ];
   if (!unpublished) return missingInstances(view);
   return [
     `'${name}' waits for ${unpublished.what}`,
