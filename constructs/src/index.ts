@@ -41,6 +41,8 @@ export type {
 } from "./load-balancer";
 export type { Encryption, Firewall, Logs, Network } from "./node";
 export { Node } from "./node";
+export { Dns } from "./dns";
+export type { CloudflareProps, Rfc2136Props, Route53Props } from "./dns";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export type { Notify, Receiver } from "./notify";
 export { Role } from "./role";

@@ -2,6 +2,7 @@ import { certifiedHost } from "./certified-host";
 import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { dependOn } from "./depend-on";
+import type { Dns } from "./dns";
 import { Construct, Fn, Token } from "./engine";
 import { LoadBalancer as LoadBalancerResource } from "./generated/load-balancer";
 import type { LoadBalancerHttps } from "./generated/load-balancer";
@@ -31,6 +32,7 @@ export interface Stats {
 export interface Https {
   /**
    * The cluster gets a certificate for them and renews it. They must lead to the load balancer.
+   * With `dns`, one may be a wildcard, whose certificate then serves the domains of services below it.
    * @default none
    */
   readonly domains?: readonly string[];
@@ -112,6 +114,12 @@ export interface LoadBalancerProps extends Limits {
    * @default true without `listeners`
    */
   readonly servesDomains?: boolean;
+  /**
+   * The cluster keeps the A and AAAA records of its domains in this zone, on the nodes with a ready
+   * instance.
+   * @default you keep the records
+   */
+  readonly dns?: Dns;
   /** Logs all HTTP requests, with the clients' addresses. @default only failed requests are logged */
   readonly accessLog?: boolean | Late;
   /**
@@ -142,7 +150,7 @@ export interface LoadBalancerProps extends Limits {
   readonly memory?: Size;
   /**
    * Listen on the node's own address, or on all of its addresses.
-   * @default "any" for the front door, otherwise "node"
+   * @default "any" for the front door and with `dns`, otherwise "node"
    */
   readonly address?: "node" | "any";
   /**
@@ -262,7 +270,7 @@ export class LoadBalancer extends Construct {
   }
 
   /**
-   * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain, or
+   * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain without a wildcard, or
    * else the host of your own certificate. With `loopback` it names 127.0.0.1.
    * @throws Error if no listener has the port
    */
@@ -284,7 +292,7 @@ export class LoadBalancer extends Construct {
     if (isLate(domains)) return Token.asString(Fn.element(domains, 0));
     const own = listOf(this.#https?.certificates);
     const texts = isLate(own) ? [] : own.map(({ certificate }) => certificate);
-    return domains[0] ?? certifiedHost(texts, this.hostname);
+    return domains.find((one) => !one.startsWith("*")) ?? certifiedHost(texts, this.hostname);
   }
 
   #httpsPortOf({ port, mode, tls }: Listener): number | undefined {
@@ -305,6 +313,7 @@ type ResourceConfig = ConstructorParameters<typeof LoadBalancerResource>[2];
 function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
   const { memory, stats, https, errorAlert, constraints = [] } = config;
   return {
+    ...(config.dns && { address: "any", ...config.dns.config }),
     ...given(config, "cpus", "address", "check", "drainMs"),
     ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),

@@ -30,7 +30,7 @@ import { MaintenanceFramework } from "./maintenance/maintenance";
 import { NetworkFramework, networkFramework } from "./network/network";
 import { OwnersFramework, ownersFramework } from "./owners/owners";
 import { RequestsFramework, requestsFramework } from "./requests/requests";
-import { ServicesFramework, servicesFramework } from "./services/services";
+import { ServicesFramework, servicesFramework, type ServicesWorld } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 
@@ -92,17 +92,9 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       { services: () => services, changed: () => domains.changed(), dns },
     );
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
-      catalog,
-      askMember,
-      askSelfTest,
-      askFolders,
+      ...{ catalog, askMember, askSelfTest, askFolders },
       certificates,
-      domains: {
-        claim: (spec, store) => domains.claims.claim(spec, store),
-        view: (spec) => domains.view(spec),
-        expectHeir: (spec) => domains.successions.expect(spec),
-        usersOf: (spec) => domains.successions.usersOf(spec),
-      },
+      domains: forServices(() => domains),
       dns,
       facts,
       step: (step, at) => jobs.step(step, at),
@@ -138,6 +130,15 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);
+  };
+}
+
+function forServices(domains: () => DomainsFramework): NonNullable<ServicesWorld["domains"]> {
+  return {
+    claim: (spec, store) => domains().claims.claim(spec, store),
+    view: (spec) => domains().view(spec),
+    expectHeir: (spec) => domains().successions.expect(spec),
+    usersOf: (spec) => domains().successions.usersOf(spec),
   };
 }
 

@@ -3,7 +3,7 @@ import { logins, pathPattern } from "./balancer/listener";
 import { flag, list, map, type StoredOf, text } from "./definition/field";
 import { domainsMost } from "./routes";
 
-export const domain = text({
+const domain = text({
   pattern: {
     regex:
       /^(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,

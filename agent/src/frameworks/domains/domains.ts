@@ -11,6 +11,7 @@ import type { CertificateView, RaisedProblem } from "../../contract/index";
 import type { OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
+import { isWildcard } from "../../model/dns";
 import { fingerprint } from "../../model/fingerprint";
 import type { StopAnswer, StopQuestion } from "../../model/open-requests";
 import { everyRole } from "../../model/principal";
@@ -284,7 +285,9 @@ export class DomainsFramework implements Framework<DomainsCommands> {
         routes ? this.viewOf(claim, { spec, routes, balancers }) : this.ownViewOf(claim, spec),
       );
     });
-    return views.map((one) => ({ ...one, addresses: this.others.dns.addressesOf(one.domain) })).sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+    return views
+      .map((one) => ({ ...one, addresses: this.others.dns.addressesOf(one.domain) }))
+      .sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
   }
 
   private viewOf(claim: Claim, { spec, routes, balancers }: Seen): DomainView {
@@ -307,7 +310,7 @@ export class DomainsFramework implements Framework<DomainsCommands> {
     const { notAfterMs, problem } = certificates.ownOf(balancer, claim.domain);
     return {
       ...claim,
-      url: urlOf(claim, balancer),
+      url: isWildcard(claim.domain) ? undefined : urlOf(claim, balancer),
       isServed: services.readyOn(balancer.name).length > 0,
       notAfterMs: notAfterMs ?? certificates.broughtUntilMs(balancer, claim.domain),
       problem,

@@ -82,7 +82,7 @@ function* readAhead({ services }: DesiredState): Steps {
 }
 
 /** The adapters and frameworks that services call. A scheduler outside the master has none. */
-interface ServicesWorld {
+export interface ServicesWorld {
   readonly facts?: NodeFacts;
   readonly catalog?: Pick<Catalog, "revokeKeys">;
   readonly askMember?: AskMember;

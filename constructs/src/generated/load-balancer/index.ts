@@ -41,6 +41,14 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly cpus?: number;
   /**
+  * For a load balancer: the cluster keeps the A and AAAA records of its domains on the nodes with a ready instance. Default: you keep the records.
+  */
+  readonly dns?: LoadBalancerDns;
+  /**
+  * With `dns`: the TSIG key in base64, the secret access key, or Cloudflare's API token.
+  */
+  readonly dnsSecret?: string;
+  /**
   * How long open connections may last when the load balancer is removed. After a change of its settings they may last for four hours.
   */
   readonly drainMs?: number;
@@ -303,6 +311,325 @@ export class LoadBalancerConstraintsList extends cdktf.ComplexList {
   */
   public get(index: number): LoadBalancerConstraintsOutputReference {
     return new LoadBalancerConstraintsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
+export interface LoadBalancerDns {
+  /**
+  * For `route53`: the id of the access key.
+  */
+  readonly accessKeyId?: string;
+  /**
+  * For `rfc2136`: the algorithm of the TSIG key. Default: `hmac-sha256`.
+  */
+  readonly algorithm?: string;
+  /**
+  * For `route53`: the id of the hosted zone.
+  */
+  readonly hostedZoneId?: string;
+  /**
+  * For `rfc2136`: the name of the TSIG key.
+  */
+  readonly keyName?: string;
+  /**
+  * How the zone is changed: by dynamic updates, by Amazon Route 53 or by Cloudflare.
+  */
+  readonly provider: string;
+  /**
+  * For `rfc2136`: the zone's primary server, as `HOST` or `HOST:PORT`.
+  */
+  readonly server?: string;
+  /**
+  * How long resolvers may keep an answer. A drain waits as long.
+  */
+  readonly ttlSeconds?: number;
+  /**
+  * The zone's name. Domains outside of it get no records.
+  */
+  readonly zone: string;
+}
+
+export function loadBalancerDnsToTerraform(struct?: LoadBalancerDns | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    access_key_id: cdktf.stringToTerraform(struct!.accessKeyId),
+    algorithm: cdktf.stringToTerraform(struct!.algorithm),
+    hosted_zone_id: cdktf.stringToTerraform(struct!.hostedZoneId),
+    key_name: cdktf.stringToTerraform(struct!.keyName),
+    provider: cdktf.stringToTerraform(struct!.provider),
+    server: cdktf.stringToTerraform(struct!.server),
+    ttl_seconds: cdktf.numberToTerraform(struct!.ttlSeconds),
+    zone: cdktf.stringToTerraform(struct!.zone),
+  }
+}
+
+
+export function loadBalancerDnsToHclTerraform(struct?: LoadBalancerDns | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    access_key_id: {
+      value: cdktf.stringToHclTerraform(struct!.accessKeyId),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    algorithm: {
+      value: cdktf.stringToHclTerraform(struct!.algorithm),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    hosted_zone_id: {
+      value: cdktf.stringToHclTerraform(struct!.hostedZoneId),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    key_name: {
+      value: cdktf.stringToHclTerraform(struct!.keyName),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    provider: {
+      value: cdktf.stringToHclTerraform(struct!.provider),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    server: {
+      value: cdktf.stringToHclTerraform(struct!.server),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    ttl_seconds: {
+      value: cdktf.numberToHclTerraform(struct!.ttlSeconds),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    zone: {
+      value: cdktf.stringToHclTerraform(struct!.zone),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerDnsOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerDns | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._accessKeyId !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.accessKeyId = this._accessKeyId;
+    }
+    if (this._algorithm !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.algorithm = this._algorithm;
+    }
+    if (this._hostedZoneId !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.hostedZoneId = this._hostedZoneId;
+    }
+    if (this._keyName !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.keyName = this._keyName;
+    }
+    if (this._provider !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.provider = this._provider;
+    }
+    if (this._server !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.server = this._server;
+    }
+    if (this._ttlSeconds !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.ttlSeconds = this._ttlSeconds;
+    }
+    if (this._zone !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.zone = this._zone;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerDns | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._accessKeyId = undefined;
+      this._algorithm = undefined;
+      this._hostedZoneId = undefined;
+      this._keyName = undefined;
+      this._provider = undefined;
+      this._server = undefined;
+      this._ttlSeconds = undefined;
+      this._zone = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._accessKeyId = value.accessKeyId;
+      this._algorithm = value.algorithm;
+      this._hostedZoneId = value.hostedZoneId;
+      this._keyName = value.keyName;
+      this._provider = value.provider;
+      this._server = value.server;
+      this._ttlSeconds = value.ttlSeconds;
+      this._zone = value.zone;
+    }
+  }
+
+  // access_key_id - computed: false, optional: true, required: false
+  private _accessKeyId?: string;
+  public get accessKeyId() {
+    return this.getStringAttribute('access_key_id');
+  }
+  public set accessKeyId(value: string) {
+    this._accessKeyId = value;
+  }
+  public resetAccessKeyId() {
+    this._accessKeyId = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get accessKeyIdInput() {
+    return this._accessKeyId;
+  }
+
+  // algorithm - computed: false, optional: true, required: false
+  private _algorithm?: string;
+  public get algorithm() {
+    return this.getStringAttribute('algorithm');
+  }
+  public set algorithm(value: string) {
+    this._algorithm = value;
+  }
+  public resetAlgorithm() {
+    this._algorithm = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get algorithmInput() {
+    return this._algorithm;
+  }
+
+  // hosted_zone_id - computed: false, optional: true, required: false
+  private _hostedZoneId?: string;
+  public get hostedZoneId() {
+    return this.getStringAttribute('hosted_zone_id');
+  }
+  public set hostedZoneId(value: string) {
+    this._hostedZoneId = value;
+  }
+  public resetHostedZoneId() {
+    this._hostedZoneId = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get hostedZoneIdInput() {
+    return this._hostedZoneId;
+  }
+
+  // key_name - computed: false, optional: true, required: false
+  private _keyName?: string;
+  public get keyName() {
+    return this.getStringAttribute('key_name');
+  }
+  public set keyName(value: string) {
+    this._keyName = value;
+  }
+  public resetKeyName() {
+    this._keyName = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get keyNameInput() {
+    return this._keyName;
+  }
+
+  // provider - computed: false, optional: false, required: true
+  private _provider?: string;
+  public get provider() {
+    return this.getStringAttribute('provider');
+  }
+  public set provider(value: string) {
+    this._provider = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get providerInput() {
+    return this._provider;
+  }
+
+  // server - computed: false, optional: true, required: false
+  private _server?: string;
+  public get server() {
+    return this.getStringAttribute('server');
+  }
+  public set server(value: string) {
+    this._server = value;
+  }
+  public resetServer() {
+    this._server = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get serverInput() {
+    return this._server;
+  }
+
+  // ttl_seconds - computed: true, optional: true, required: false
+  private _ttlSeconds?: number;
+  public get ttlSeconds() {
+    return this.getNumberAttribute('ttl_seconds');
+  }
+  public set ttlSeconds(value: number) {
+    this._ttlSeconds = value;
+  }
+  public resetTtlSeconds() {
+    this._ttlSeconds = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get ttlSecondsInput() {
+    return this._ttlSeconds;
+  }
+
+  // zone - computed: false, optional: false, required: true
+  private _zone?: string;
+  public get zone() {
+    return this.getStringAttribute('zone');
+  }
+  public set zone(value: string) {
+    this._zone = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get zoneInput() {
+    return this._zone;
   }
 }
 export interface LoadBalancerErrorAlert {
@@ -622,7 +949,7 @@ export interface LoadBalancerHttps {
   */
   readonly directoryCa?: string;
   /**
-  * The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. You thereby accept the authority's terms of service.
+  * The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. A wildcard such as `*.example.org` needs `dns` instead. You thereby accept the authority's terms of service.
   */
   readonly domains?: string[];
   /**
@@ -2601,6 +2928,8 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._connectTimeoutMs = config.connectTimeoutMs;
     this._constraints.internalValue = config.constraints;
     this._cpus = config.cpus;
+    this._dns.internalValue = config.dns;
+    this._dnsSecret = config.dnsSecret;
     this._drainMs = config.drainMs;
     this._errorAlert.internalValue = config.errorAlert;
     this._everywhere = config.everywhere;
@@ -2752,6 +3081,38 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get cpusInput() {
     return this._cpus;
+  }
+
+  // dns - computed: false, optional: true, required: false
+  private _dns = new LoadBalancerDnsOutputReference(this, "dns");
+  public get dns() {
+    return this._dns;
+  }
+  public putDns(value: LoadBalancerDns) {
+    this._dns.internalValue = value;
+  }
+  public resetDns() {
+    this._dns.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get dnsInput() {
+    return this._dns.internalValue;
+  }
+
+  // dns_secret - computed: false, optional: true, required: false
+  private _dnsSecret?: string;
+  public get dnsSecret() {
+    return this.getStringAttribute('dns_secret');
+  }
+  public set dnsSecret(value: string) {
+    this._dnsSecret = value;
+  }
+  public resetDnsSecret() {
+    this._dnsSecret = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get dnsSecretInput() {
+    return this._dnsSecret;
   }
 
   // drain_ms - computed: true, optional: true, required: false
@@ -3139,6 +3500,8 @@ export class LoadBalancer extends cdktf.TerraformResource {
       connect_timeout_ms: cdktf.numberToTerraform(this._connectTimeoutMs),
       constraints: cdktf.listMapper(loadBalancerConstraintsToTerraform, false)(this._constraints.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
+      dns: loadBalancerDnsToTerraform(this._dns.internalValue),
+      dns_secret: cdktf.stringToTerraform(this._dnsSecret),
       drain_ms: cdktf.numberToTerraform(this._drainMs),
       error_alert: loadBalancerErrorAlertToTerraform(this._errorAlert.internalValue),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
@@ -3213,6 +3576,18 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      dns: {
+        value: loadBalancerDnsToHclTerraform(this._dns.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "LoadBalancerDns",
+      },
+      dns_secret: {
+        value: cdktf.stringToHclTerraform(this._dnsSecret),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       drain_ms: {
         value: cdktf.numberToHclTerraform(this._drainMs),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { serviceInputFields } from "@covey/agent/contract";
+import { dnsFields, serviceInputFields } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
@@ -99,6 +99,8 @@ export function asService(
     certificate: certificateOf(model),
     serves_domains: servingOf(model),
     error_alert: model.error_alert,
+    dns: model.dns,
+    dns_secret: model.dns_secret,
     // The image's volumes hold nothing that must outlive an instance.
     scratch: ["/"],
     health,
@@ -135,6 +137,7 @@ export function fromService(
     ...state,
     ...attributes,
     ...modelOf(sameFields, { ...spec, constraints }, state),
+    ...modelOf(dnsFields, spec, state),
     version: view.version,
     healthy: view.healthy,
   };

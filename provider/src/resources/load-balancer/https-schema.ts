@@ -14,7 +14,7 @@ export const acmeFields = {
   domains: {
     ...fields.domains,
     optional: true,
-    says: "The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. You thereby accept the authority's terms of service.",
+    says: "The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. A wildcard such as `*.example.org` needs `dns` instead. You thereby accept the authority's terms of service.",
   },
 } as const;
 

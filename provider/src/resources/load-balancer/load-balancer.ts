@@ -26,6 +26,7 @@ import { asService, fromService } from "./as-service";
 import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
+import { dnsContradictions } from "./dns";
 import { haproxyConfig } from "./haproxy-config";
 import { readOwnCertificate } from "./own-certificates";
 import { loadBalancerSchema } from "./schema";
@@ -104,6 +105,13 @@ function reportContradictions(
     diagnostics.error(summary, detail, path);
 }
 
+function reportDns({ diagnostics }: OperationContext, planned: LoadBalancerPlan): void {
+  const { dns, dns_secret, https, address } = planned;
+  const judged = { dns, dns_secret, https, address };
+  for (const { summary, detail, path } of allKnown(judged) ? dnsContradictions(judged) : [])
+    diagnostics.error(summary, detail, path);
+}
+
 async function planLoadBalancer(
   context: DeferrableContext<ProviderData>,
   request: PlanRequest<typeof loadBalancerSchema>,
@@ -111,6 +119,7 @@ async function planLoadBalancer(
   const { prior } = request;
   const planned = { ...request.planned, everywhere: everywhereOf(request.config) };
   reportContradictions(context, planned);
+  reportDns(context, planned);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   const { version, healthy } = planned;
@@ -206,7 +215,7 @@ async function settle(
   plan: LoadBalancerModel,
   terms: Terms,
 ): Promise<LoadBalancerModel> {
-  const [wrong] = contradictions(plan);
+  const [wrong] = [...contradictions(plan), ...dnsContradictions(plan)];
   if (wrong) throw new PluginError(wrong.summary, wrong.detail, wrong.path);
   const made = {
     ...plan,
@@ -241,6 +250,8 @@ async function importLoadBalancer(
 const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   ...modelOf(balancerFields, {}, null),
   error_alert: null,
+  dns: null,
+  dns_secret: null,
   image: "",
   instances: 0,
   everywhere: null,

@@ -1,4 +1,4 @@
-import { balancerFields, errorAlertField } from "@covey/agent/contract";
+import { balancerFields, dnsFields, errorAlertField } from "@covey/agent/contract";
 import { attributes, lengthBetween, numberBetween, requiresReplace } from "../../plugin";
 import type { Model, PlanModel } from "../../plugin";
 import { attributesOf } from "../defined/attributes";
@@ -55,7 +55,7 @@ export const loadBalancerSchema = {
       validators: whole(32, 16 * 1024 * 1024),
       description: "Memory limit of one instance, in MiB. 2000 connections take about 80 MiB.",
     }),
-    ...attributesOf({ ...balancerFields, errorAlert: errorAlertField }),
+    ...attributesOf({ ...balancerFields, errorAlert: errorAlertField, ...dnsFields }),
     https: httpsAttribute,
     stats_password: string({
       computed: true,

@@ -7,7 +7,8 @@ import type { TaskTerms } from "../../../model/task/task";
 import { termsOf } from "../../../model/task/task";
 import { limitsOf } from "../../../model/task/usual-limits";
 import { canonicalJson, fingerprint } from "../../../model/fingerprint";
-import { type Site, siteFields } from "../../../model/site";
+import { dnsFields } from "../../../model/dns";
+import { siteFields } from "../../../model/site";
 
 const versions = new WeakMap<ServiceSpec, string>();
 /** A new master keeps the definitions of its copy, and compares all with the store's at each write. */
@@ -80,10 +81,10 @@ export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceS
 
 /**
  * An earlier definition for a rollback. Its own domains may belong to another service by now, and
- * it may lack the password that guards the present ones.
+ * it may lack the password that guards the present ones. Its secret for DNS may be revoked.
  */
 export function withDomainsOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
-  const names = Object.keys(siteFields) as (keyof Site)[];
+  const names = Object.keys({ ...siteFields, ...dnsFields }) as (keyof ServiceSpec)[];
   const site = Object.fromEntries(names.map((name) => [name, present[name]]));
   const next = { ...earlier, ...site };
   return sameSpec(next, earlier) ? earlier : { ...next, version: specVersion(earlier) };
