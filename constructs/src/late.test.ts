@@ -1,7 +1,7 @@
 import { Load } from "./scale";
 import { Construct } from "constructs";
 import { App, TerraformStack, TerraformVariable, Testing, Token } from "cdktf";
-import { Cluster, Constraint, Duration, Health, Host, Schedule, Size } from "./index";
+import { Cluster, Dns, Constraint, Duration, Health, Host, Schedule, Size } from "./index";
 import type {
   ClusterProps,
   ContainerOptions,
@@ -11,6 +11,7 @@ import type {
   JobProps,
   LoadBalancerProps,
   NodeOptions,
+  Rfc2136Props,
   NodeReservation,
   NodeResources,
   RoleProps,
@@ -227,6 +228,7 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<NodeOptions> & { role: string; part: NodeReservation } = {
       name: "n1",
       resources,
+      publicAddresses: ["203.0.113.1"],
       attributes: { rack: "r1" },
       dataDir: "/d",
       dockerSocket: "/s",
@@ -474,7 +476,8 @@ describe("whatever Terraform knows only later", () => {
   });
 
   it("may be in a load balancer and its rules", () => {
-    const sample: Named<LoadBalancerProps> = {
+    const sample: Named<Omit<LoadBalancerProps, "dns">> & { dns: Required<Rfc2136Props> } = {
+      dns: { zone: "z", ttlSeconds: 1, server: "s", keyName: "k", secret: "s", algorithm: "hmac-sha256" },
       sharedWith: ["pr-*"],
       listeners: [
         {
@@ -531,8 +534,8 @@ describe("whatever Terraform knows only later", () => {
       stats: { port: 81, login: { user: "u", password: "p" } },
       constraints: [Constraint.unique("rack")],
     };
-    expectAllMayBeLate(sample, (scope, { name, ...props }) => {
-      clusterIn(scope).addLoadBalancer(name, props);
+    expectAllMayBeLate(sample, (scope, { name, dns, ...props }) => {
+      clusterIn(scope).addLoadBalancer(name, { ...props, dns: Dns.rfc2136(dns) });
     });
   });
 

@@ -1,6 +1,6 @@
 import { App, TerraformStack, Testing } from "cdktf";
 import { selfSigned } from "../../scripts/self-signed";
-import { Cluster, Constraint, Host, Size } from "./index";
+import { Cluster, Constraint, Dns, Host, Size } from "./index";
 import type { LoadBalancerProps } from "./index";
 
 function cluster(name = "prod"): Cluster {
@@ -16,6 +16,23 @@ function synthesised(made: Cluster): Record<string, unknown> | undefined {
 }
 
 describe("a load balancer", () => {
+  it("listens on all addresses with dns, and keeps the secret apart", () => {
+    const made = cluster();
+    const zone = { zone: "example.org", hostedZoneId: "Z1" };
+    const front = made.addLoadBalancer("front", {
+      listeners: [{ port: 443, service: "web" }],
+      https: { domains: ["*.example.org", "example.org"] },
+      dns: Dns.route53({ ...zone, accessKeyId: "id", secretAccessKey: "secret" }),
+    });
+    const { address, dns, dns_secret } = synthesised(made) ?? {};
+    expect([address, dns, dns_secret, front.url()]).toEqual([
+      "any",
+      { provider: "route53", zone: "example.org", hosted_zone_id: "Z1", access_key_id: "id" },
+      "secret",
+      "https://example.org",
+    ]);
+  });
+
   it("says in Terraform what its props say, and comes after the nodes and the services it names", () => {
     const made = cluster();
     const web = made.addService("web", { image: "web", port: 80 });

@@ -11,7 +11,7 @@ const topics = [
     files: /^(cluster|existing-cluster|scope\.ts|node|notify|host|ssh|role|framework)\b/,
   },
   { page: "volumes.md", title: "volumes", files: /^volume/ },
-  { page: "load-balancer.md", title: "load balancers", files: /^(load-balancer|listener)/ },
+  { page: "load-balancer.md", title: "load balancers", files: /^(load-balancer|listener|dns\.)/ },
   { page: "systems.md", title: "data systems", files: /^(system|member)/ },
 ];
 const rest = { page: "services.md", title: "services, jobs and values" };
@@ -103,7 +103,7 @@ function section(
 
 /** A type as Markdown, in which each known name is a link. */
 function linked(type: string, links: Links): string {
-  return type.replace(/[<`*_$]/g, "\\$&").replace(/\b[A-Za-z]+\b(?![?:])/g, (word) => {
+  return type.replace(/[<`*_$]/g, "\\$&").replace(/\b[A-Za-z][A-Za-z0-9]*\b(?![?:])/g, (word) => {
     const target = links.get(word);
     return target === undefined ? word : `[${word}](${target})`;
   });

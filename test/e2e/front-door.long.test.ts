@@ -118,17 +118,14 @@ describeWith("a lab", missingForLab, "a front door with dns", () => {
     bind = new NameServer({ folder, address, port: 53, records, within });
     await bind.start();
     writeFileSync(rootFile, await pebble.start(bind.server));
-    const script = readFileSync(join(__dirname, "front-door/public-addresses.sh"), "utf8");
+    const script = readFileSync(join(__dirname, "front-door/public-addresses.sh"));
     for (const host of lab.hosts) {
-      const file = "/etc/rc2.d/S00addresses";
-      const [program, ...words] = host.enterCommand(["install", "/dev/stdin", file]);
-      await run(program, words, { input: script });
-      await host.shell(file);
-      for (const etc of [
-        join(host.options.folder, "etc"),
-        `/proc/${host.processes.first()}/root/etc`,
-      ])
-        writeFileSync(join(etc, "resolv.conf"), `nameserver ${address}\n`);
+      // A boot copies the first folder over the second.
+      const living = `/proc/${host.processes.first()}/root`;
+      for (const root of [host.options.folder, living])
+        writeFileSync(join(root, "etc/resolv.conf"), `nameserver ${address}\n`);
+      writeFileSync(join(living, "etc/rc2.d/S00addresses"), script, { mode: 0o755 });
+      await host.shell("/etc/rc2.d/S00addresses");
     }
     project.deadlineMs = 600_000;
   });

@@ -1,4 +1,5 @@
-import { isWildcard, isWithin, neededOfZone, type ZoneTerms } from "../model/dns";
+import type { InputOf } from "../model/definition/field";
+import { type dnsFields, isWildcard, isWithin, neededOfZone } from "../model/dns";
 import type { RuleProblem } from "./rule";
 
 /** How far the cluster is with the records of a load balancer's `dns`. */
@@ -9,9 +10,7 @@ export interface DnsView {
   readonly problem?: string | undefined;
 }
 
-interface WithZone {
-  readonly dns?: Omit<ZoneTerms, "ttlSeconds"> & { readonly ttlSeconds?: number | undefined };
-  readonly dnsSecret?: string | undefined;
+interface WithZone extends InputOf<typeof dnsFields> {
   readonly certificate?: { readonly domains: readonly string[] } | undefined;
 }
 

@@ -10,6 +10,8 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
   const model: LoadBalancerModel = {
     ...modelOf(balancerFields, { listeners: [{ port, service: "web" }] }, null),
     error_alert: null,
+    dns: null,
+    dns_secret: null,
     id: null,
     name: "front",
     cluster: "",

@@ -80,6 +80,8 @@ const fromScope: Rows = {
   "ports.public": ["services", { ports: [{ ...port, public: true }] }],
   certificate: ["services", { ports: [port], certificate: { domains: ["shop.example.org"] } }],
   servesDomains: ["services", { servesDomains: {} }],
+  dns: ["services", { dns: { provider: "cloudflare", zone: "example.org" }, dnsSecret: "t" }],
+  dnsSecret: ["services", { dns: { provider: "cloudflare", zone: "example.org" }, dnsSecret: "t" }],
   notify: ["jobs", { notify: { url: "http://prod-web.service.consul/reset" } }],
   overlap: ["jobs", { overlap: "allow" }],
   "container.sysctls": [

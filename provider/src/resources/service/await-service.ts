@@ -90,7 +90,7 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
       `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' rolls it back.`,
     ];
   const unpublished = unpublishedOf(view);
-  if (view.dns?.problem !== undefined && unpublished?.problem === undefined)
+  if (view.dns?.problem !== undefined && !(unpublished && unpublished.problem))
     return [
       `'${name}' does not keep all its DNS records`,
       `The reason: ${view.dns.problem}.\n\nThe cluster keeps trying: 'covey status' shows the problem until it is mended.`,

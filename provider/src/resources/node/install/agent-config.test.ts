@@ -141,3 +141,13 @@ describe("the hash of a configuration", () => {
     expect(configHash(agentConfig({ ...facts, ...change() }, machine))).not.toBe(hash);
   });
 });
+
+it.each([
+  [{ sshHost: "203.0.113.1" }, { sshAddress: "203.0.113.1" }],
+  [{ sshHost: "10.0.0.1" }, {}],
+  [{ sshHost: "server.example.org" }, {}],
+  [{ sshHost: "203.0.113.1", publicAddresses: [] }, { publicAddresses: [] }],
+])("tells the agent of %j only what its machine cannot know", (given, told) => {
+  const config = agentConfigSchema.parse(agentConfig({ ...facts, ...given }, machine));
+  expect({ sshAddress: config.sshAddress, publicAddresses: config.publicAddresses }).toEqual(told);
+});
