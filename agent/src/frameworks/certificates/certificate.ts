@@ -41,8 +41,10 @@ export interface OwnDns {
   publicAddressesOf(node: string): readonly string[];
   /** The domain's first records are on their way. */
   isComing(domain: string): boolean;
-  canProve(domain: string): boolean;
-  failureOf(domain: string): string | undefined;
+  /** undefined: no load balancer has `dns` for the domain. */
+  zoneOf(
+    domain: string,
+  ): { readonly isUntried: boolean; readonly failure: string | undefined } | undefined;
   /** As `ProofByDns.publish`, in the zone of the domain. */
   prove(domain: string, proofs: readonly Proof[]): Promise<() => void>;
 }
@@ -212,7 +214,7 @@ export class Certificate {
     const account = await this.parts.accounts.at(this.stored.directory);
     // Whoever placed the order has checked the domains.
     const problem = this.stored.ordered?.url ? undefined : await this.check(wish, account);
-    if (problem === "instances are starting") return instanceAgainMs;
+    if (problem === "too early") return instanceAgainMs;
     this.hindrance = problem?.why;
     this.checkFailures = problem ? this.checkFailures + 1 : 0;
     const mayAsk =
@@ -227,14 +229,15 @@ export class Certificate {
   private async check(
     { services }: Wish,
     { thumbprint }: Account,
-  ): Promise<DomainProblem | "instances are starting" | undefined> {
+  ): Promise<DomainProblem | "too early" | undefined> {
     const { dns } = this.parts;
     const byHttp = this.stored.domains.filter((one) => !this.byDns()?.domains.includes(one));
     const places = this.placesOf(services);
     const service = services.join("' and '");
-    if (places.length === 0 || this.waitsForInstances(services)) return "instances are starting";
-    if (byHttp.some((domain) => dns.isComing(domain))) return "instances are starting";
-    const [failure] = this.stored.domains.filter(isWildcard).flatMap((one) => dns.failureOf(one) ?? []);
+    if (places.length === 0 || this.waitsForInstances(services)) return "too early";
+    const [zone] = this.stored.domains.filter(isWildcard).map((one) => dns.zoneOf(one));
+    if (zone?.isUntried === true || byHttp.some((one) => dns.isComing(one))) return "too early";
+    const failure = zone?.failure;
     if (failure !== undefined)
       return { why: `a wildcard is proven by a DNS record, but ${failure}`, isDoubtful: false };
     const answerers: Answerers = { service, places, thumbprint };
@@ -257,7 +260,7 @@ export class Certificate {
     const { dns } = this.parts;
     const wildcard = this.stored.domains.find(isWildcard);
     if (wildcard === undefined) return undefined;
-    const domains = this.stored.domains.filter((one) => isWildcard(one) || dns.canProve(one));
+    const domains = this.stored.domains.filter((one) => isWildcard(one) || dns.zoneOf(one));
     return { domains, publish: (proofs) => dns.prove(wildcard, proofs) };
   }
 

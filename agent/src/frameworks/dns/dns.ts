@@ -134,14 +134,9 @@ export class DnsFramework implements Framework<DnsCommands> {
     return this.keepersOf(domain).some((keeper) => keeper.isComing(domain));
   }
 
-  /** Whether `prove` can write records for the domain. */
-  canProve(domain: string): boolean {
-    return this.keepersOf(domain).length > 0;
-  }
-
-  /** Why the domain's zone cannot be changed at present. */
-  failureOf(domain: string): string | undefined {
-    return this.keepersOf(domain)[0]?.failure;
+  /** undefined: `prove` has no zone for the domain. */
+  zoneOf(domain: string): Pick<ZoneKeeper, "isUntried" | "failure"> | undefined {
+    return this.keepersOf(domain)[0];
   }
 
   /** As `CertificateOrder.byDns.publish`. */

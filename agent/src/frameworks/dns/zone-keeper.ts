@@ -78,6 +78,11 @@ export class ZoneKeeper {
     return this.writer.failure;
   }
 
+  /** Nobody knows yet whether the access works. */
+  get isUntried(): boolean {
+    return !this.planned && this.writer.failure === undefined;
+  }
+
   /** Why the records of single names are not kept. */
   faults(): Map<string, string> {
     const refused = [...this.writer.refused].map(([name, { why }]) => [name, why] as const);
