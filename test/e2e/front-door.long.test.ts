@@ -163,7 +163,10 @@ describeWith("a lab", missingForLab, "a front door with dns", () => {
 
   it("serves twenty previews with the one certificate that it has", async () => {
     await waitFor("the certificates", patience, () =>
-      Promise.all([shop, legacy, "pr.example.test"].map((one) => certificateOf(one))),
+      Promise.all([shop, legacy].map((one) => certificateOf(one))),
+    );
+    await waitFor("the wildcard", patience, async () =>
+      (await covey.json("services")).every(({ certificate }) => certificate?.delivered),
     );
     const issued = (): number => pebble.log.split("Issued certificate").length - 1;
     expect(issued()).toBe(3);
