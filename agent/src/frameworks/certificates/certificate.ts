@@ -37,7 +37,7 @@ export interface Instances {
 }
 
 /** The records that the cluster keeps. */
-export interface OwnDns {
+interface OwnDns {
   publicAddressesOf(node: string): readonly string[];
   /** The domain's first records are on their way. */
   isComing(domain: string): boolean;

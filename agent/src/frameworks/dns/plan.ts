@@ -6,7 +6,7 @@ import { markedBy, markOf, ownerText, proofIn, proofText } from "./marks";
 import { lineOf, type Picture } from "./picture";
 
 /** Of each family. More spread the load no better, and a larger answer no longer fits one datagram. */
-export const addressesMost = 16;
+const addressesMost = 16;
 
 export interface Wanted {
   readonly cluster: string;
