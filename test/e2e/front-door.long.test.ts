@@ -40,7 +40,7 @@ describeWith("a lab", missingForLab, "a front door with dns", () => {
   const power = new PowerSwitch(lab);
   const pebble = new Pebble(lab, join(project.dir, "pebble"));
   const rootFile = join(project.dir, "root.crt");
-  const covey = place.covey.with({ flags: ["--wait", "60"], deadlineMs: 1_200_000 });
+  const covey = place.covey.with({ flags: ["--wait", "60"] });
   let bind: NameServer;
   let stopVisits = (): Promise<Visit[]> => Promise.resolve([]);
 
@@ -183,7 +183,7 @@ describeWith("a lab", missingForLab, "a front door with dns", () => {
   it("fails no request while `covey reboot` reboots all three hosts", async () => {
     const visits = visit();
     await reaches(visits, hosts);
-    say(await covey("reboot", "--yes"));
+    say(await place.covey.with({ deadlineMs: 1_200_000 })("reboot", "--yes"));
     await reaches(visits, hosts, Date.now());
     await stopVisits();
     say(`${visits.length} visits`);
