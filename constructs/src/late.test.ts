@@ -477,7 +477,14 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a load balancer and its rules", () => {
     const sample: Named<Omit<LoadBalancerProps, "dns">> & { dns: Required<Rfc2136Props> } = {
-      dns: { zone: "z", ttlSeconds: 1, server: "s", keyName: "k", secret: "s", algorithm: "hmac-sha256" },
+      dns: {
+        zone: "z",
+        ttlSeconds: 1,
+        server: "s",
+        keyName: "k",
+        secret: "s",
+        algorithm: "hmac-sha256",
+      },
       sharedWith: ["pr-*"],
       listeners: [
         {

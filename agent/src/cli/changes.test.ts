@@ -24,6 +24,13 @@ test("drain and undrain tell the master", async () => {
   expect(line.fake.calls).toEqual(["drain n2 1500", "undrain n2"]);
 });
 
+test("a drain without a deadline lasts until its node has left DNS", async () => {
+  const dns = { provider: "route53", zone: "example.org", ttlSeconds: 120 } as const;
+  line.fake.serviceViews = [sampleService(serviceSpec("front", { dns }))];
+  expect((await line.run("drain", "n2")).out).toContain("within 210 s");
+  expect(line.fake.calls).toEqual(["services", "drain n2 210000"]);
+});
+
 test("restart replaces the instances of a service, and names one that is not there", async () => {
   line.fake.serviceViews = [sampleService(serviceSpec("web"))];
   expect((await line.run("restart", "web")).out).toMatch(/^web is being replaced by/);

@@ -192,9 +192,13 @@ export class MasterBench {
       askSelfTest: this.askSelfTest,
       catalog: this.catalog,
       authority: this.authority,
-      dns: { cluster: "test", openZone: (_, secret) => {
- this.zoneSecrets.push(secret);
- return this.zone; } },
+      dns: {
+        cluster: "test",
+        openZone: (_, secret) => {
+          this.zoneSecrets.push(secret);
+          return this.zone;
+        },
+      },
       resolver: {
         resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
         resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),

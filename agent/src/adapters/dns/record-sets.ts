@@ -23,7 +23,10 @@ export function setsOf(records: readonly SingleRecord[]): RecordSet[] {
 }
 
 /** The values that a change removes, keeps and adds. */
-export function differenceOf({ before, after }: SetChange): Record<"removed" | "kept" | "added", string[]> {
+export function differenceOf({
+  before,
+  after,
+}: SetChange): Record<"removed" | "kept" | "added", string[]> {
   const [old, next] = [new Set(before?.values), new Set(after?.values)];
   return {
     removed: [...old.difference(next)],

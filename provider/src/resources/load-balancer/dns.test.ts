@@ -1,11 +1,10 @@
 import { dnsFields } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import { dnsContradictions } from "./dns";
-import type { LoadBalancerModel } from "./schema";
 
 const zone = { provider: "cloudflare", zone: "example.org" };
 const ownServer = { ...zone, provider: "rfc2136", server: "ns", keyName: "covey" };
-const https = (...domains: string[]) => ({ https: { domains } as LoadBalancerModel["https"] });
+const https = (...domains: string[]) => ({ https: { domains } });
 
 it.each([
   [zone, https("*.example.org", "shop.example.com"), []],

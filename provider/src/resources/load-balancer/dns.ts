@@ -4,10 +4,12 @@ import { inputOf } from "../defined/convert";
 import type { Contradiction } from "./contradictions";
 import type { LoadBalancerModel } from "./schema";
 
+interface Judged extends Pick<LoadBalancerModel, "dns" | "dns_secret" | "address"> {
+  readonly https: { readonly domains: readonly string[] | null } | null;
+}
+
 /** The cluster would refuse most of these too, but only during the apply. */
-export function dnsContradictions(
-  model: Pick<LoadBalancerModel, "dns" | "dns_secret" | "https" | "address">,
-): Contradiction[] {
+export function dnsContradictions(model: Judged): Contradiction[] {
   const certificate = { domains: model.https?.domains ?? [] };
   const found = dnsProblems({ ...inputOf(dnsFields, model), certificate }).map(
     ({ path, message }) => ({
