@@ -482,6 +482,7 @@ export class FakeControl
       ["network", { problems: () => [] }],
       ["domains", { problems: () => [], domains: () => [] }],
       ["requests", { problems: () => [] }],
+      ["dns", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;
   }

@@ -16,6 +16,7 @@ export const builtInNames = builtInFrameworks
         "network",
         "domains",
         "requests",
+        "dns",
       ].includes(name),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));
