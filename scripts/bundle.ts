@@ -112,7 +112,7 @@ const agentParts = new RegExp(
     "^agent/src/wiring/(agent|command-line)\\.ts$",
     "^agent/src/adapters/consul/names/serve-names\\.ts$",
     "^agent/src/api/console/built-files\\.ts$",
-    "node_modules/(acme-client|@peculiar/x509|reflect-metadata|re2js|yaml)/",
+    "node_modules/(acme-client|aws4|fast-xml-parser|@peculiar/x509|reflect-metadata|re2js|yaml)/",
     "node_modules/ssh2/lib/index\\.js$",
   ].join("|"),
 );
