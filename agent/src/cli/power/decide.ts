@@ -95,10 +95,15 @@ export function drainWaits(
         return isOverdue || leaving === "members" ? [] : `task ${id} still runs`;
       const service = services.find(({ spec }) => spec.name === name);
       if (!service || ignored.includes(name)) return [];
-      if (service.dns?.leaving.includes(node))
-        return `service '${name}': ${service.dns.problem ?? "DNS may still lead visitors to the node"}`;
+      if (service.dns?.leaving.includes(node)) return waitForDns(service);
       return leaving === "members" ? waitForMember(service) : waitForInstance(service);
     });
+}
+
+/** The problem may be why the address stays, or may concern another name. */
+function waitForDns({ spec, dns }: ServiceView): string[] {
+  const also = dns?.problem === undefined ? "" : `. It also has a problem: ${dns.problem}`;
+  return [`service '${spec.name}': DNS may still lead visitors to the node${also}`];
 }
 
 function waitForMember({ spec, stopRefused }: ServiceView): string[] {
