@@ -7,11 +7,10 @@ import {
   type DomainView,
   type RoutesView,
 } from "../../contract/domain";
-import type { CertificateView, RaisedProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import type { OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
-import { isWildcard } from "../../model/dns";
 import { fingerprint } from "../../model/fingerprint";
 import type { StopAnswer, StopQuestion } from "../../model/open-requests";
 import { everyRole } from "../../model/principal";
@@ -26,6 +25,7 @@ import { withinMs } from "../../ports/clock";
 import { ControlError, seenBy } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { Claims } from "./claims";
+import { listDomains, type ListSources } from "./listing";
 import { type NodeReport, NodeReports } from "./node-reports";
 import { Successions } from "./successions";
 import { holdersOf, routesOf } from "./tables";
@@ -68,24 +68,16 @@ export const domainsFramework: BuiltInFramework<DomainsCommands> = {
 };
 
 /** The frameworks that this one asks. */
-interface Others {
-  readonly services: {
-    /** `ADDRESS:PORT` of the instances that shall get requests. */
-    serversOf(service: string): readonly string[];
-    readyOn(service: string): readonly string[];
-  };
+type Others = ListSources & {
+  /** `ADDRESS:PORT` of the instances that shall get requests. */
+  readonly services: { serversOf(service: string): readonly string[] };
   readonly certificates: {
     /** false: the stored certificates have not been read yet. */
     knows(balancer: ServiceSpec): boolean;
     servedBy(balancer: ServiceSpec, domain: string): { value: string; digest: string } | undefined;
-    viewOf(domains: readonly string[]): CertificateView | undefined;
-    /** When the certificate expires that the user has brought for the domain. */
-    broughtUntilMs(balancer: ServiceSpec, domain: string): number | undefined;
-    ownOf(balancer: ServiceSpec, domain: string): Pick<DomainView, "notAfterMs" | "problem">;
   };
-  readonly dns: { addressesOf(domain: string): DomainView["addresses"] };
   readonly owners: () => Promise<OwnersView>;
-}
+};
 
 interface Offer {
   readonly table: RouteTable;
@@ -277,44 +269,11 @@ export class DomainsFramework implements Framework<DomainsCommands> {
   private list(): DomainView[] {
     const reason = this.host.unread();
     if (reason) throw reason;
-    const declared = Object.values(this.host.desired().services).filter((one) => !one.retired);
-    const balancers = declared.filter(({ servesDomains }) => servesDomains);
-    const views = declared.flatMap((spec) => {
-      const routes = this.view(spec);
-      return claimsOf(spec).map((claim) =>
-        routes ? this.viewOf(claim, { spec, routes, balancers }) : this.ownViewOf(claim, spec),
-      );
+    return listDomains(Object.values(this.host.desired().services), {
+      ...this.others,
+      routesOf: (spec) => this.view(spec),
+      problemOf: (claim) => this.problemOf(claim),
     });
-    return views
-      .map((one) => ({ ...one, addresses: this.others.dns.addressesOf(one.domain) }))
-      .sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
-  }
-
-  private viewOf(claim: Claim, { spec, routes, balancers }: Seen): DomainView {
-    const { certificates } = this.others;
-    const { notAfterMs, problem } = certificates.viewOf([claim.domain]) ?? {};
-    const brought = balancers.map((one) => certificates.broughtUntilMs(one, claim.domain));
-    return {
-      ...claim,
-      url: balancers[0] && urlOf(claim, balancers[0]),
-      isServed: routes.isServed,
-      ...(spec.maintenance && { isInMaintenance: true }),
-      notAfterMs: notAfterMs ?? brought.find(Boolean),
-      problem: this.problemOf(claim) ?? problem ?? routes.lag,
-    };
-  }
-
-  /** A host that the load balancer names itself. */
-  private ownViewOf(claim: Claim, balancer: ServiceSpec): DomainView {
-    const { certificates, services } = this.others;
-    const { notAfterMs, problem } = certificates.ownOf(balancer, claim.domain);
-    return {
-      ...claim,
-      url: isWildcard(claim.domain) ? undefined : urlOf(claim, balancer),
-      isServed: services.readyOn(balancer.name).length > 0,
-      notAfterMs: notAfterMs ?? certificates.broughtUntilMs(balancer, claim.domain),
-      problem,
-    };
   }
 
   /** Lists the problems of load balancers. Each service reports the problems of its own domains. */
@@ -328,19 +287,4 @@ export class DomainsFramework implements Framework<DomainsCommands> {
       return { kind: "service", name, cause: "routes", severity: "error", message } as const;
     });
   }
-}
-
-interface Seen {
-  readonly spec: ServiceSpec;
-  readonly routes: RoutesView;
-  readonly balancers: readonly ServiceSpec[];
-}
-
-function urlOf({ domain, path = "/" }: Claim, balancer: ServiceSpec): string {
-  const { https, listeners } = balancerOf(balancer)?.settings ?? {};
-  const [scheme, port] = balancer.servesDomains?.https
-    ? ["https", https?.port]
-    : ["http", listeners?.find(({ mode }) => mode === "http")?.port];
-  const isUsual = port === undefined || ["https:443", "http:80"].includes(`${scheme}:${port}`);
-  return `${scheme}://${domain}${isUsual ? "" : `:${port}`}${path}`;
 }
