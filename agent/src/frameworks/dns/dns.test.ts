@@ -129,6 +129,21 @@ describe("the records of a domain", () => {
     ]);
   });
 
+  it.each(["A", "CNAME"])(
+    "hide no foreign wildcard with %s, until that is allowed",
+    async (type) => {
+      const deep = `api.d.${shop}`;
+      zone.put(`*.${shop}`, type, "192.0.2.1");
+      await serve("shop", deep, shop);
+      expect(zone.all().filter(({ name }) => name.endsWith(`d.${shop}`))).toEqual([]);
+      expect(zone.valuesOf(shop)).toEqual(all.map(ipv4));
+      const [, name = "", text = ""] = /TXT record (\S+) to (".*")/.exec(problems()[0] ?? "") ?? [];
+      zone.put(name, "TXT", text);
+      await cluster.pass(62_000);
+      expect([zone.valuesOf(deep), problems()]).toEqual([all.map(ipv4), []]);
+    },
+  );
+
   it("are taken over without a gap by whoever follows the problem's advice", async () => {
     zone.put(shop, "A", "192.0.2.1");
     await serve("shop", shop);

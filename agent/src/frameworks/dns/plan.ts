@@ -107,8 +107,19 @@ function obstacleOf(picture: Picture, { cluster, zone }: Wanted, name: string): 
   const handOver = `set the TXT record ${markOf(name)} to ${ownerText(cluster)}`;
   if (picture.get(markOf(name), "TXT"))
     return `another cluster keeps its records: to take them over, ${handOver}`;
-  if (picture.valuesOf(name, "A", "AAAA").length === 0) return undefined;
-  return `it has addresses that the cluster has not made: to hand them over, ${handOver}`;
+  if (picture.valuesOf(name, "A", "AAAA").length > 0)
+    return `it has addresses that the cluster has not made: to hand them over, ${handOver}`;
+  const wildcard = wildcardAbove(picture, name);
+  if (wildcard === undefined || isOwned(picture, cluster, wildcard)) return undefined;
+  return `records for it would hide ${wildcard}, which the cluster has not made, for it and the names between: to allow that, ${handOver}`;
+}
+
+/** The nearest wildcard above the name that gives addresses. */
+function wildcardAbove(picture: Picture, name: string): string | undefined {
+  const all = lineOf(name)
+    .slice(1)
+    .map((above) => `*.${above}`);
+  return all.find((one) => picture.valuesOf(one, "A", "AAAA", "CNAME").length > 0);
 }
 
 /** A name that is not wanted loses its addresses and its mark. */
