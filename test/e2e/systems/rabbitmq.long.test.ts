@@ -290,6 +290,15 @@ it("takes other settings and another password, one member at a time, first the o
   const environment = await place.covey("exec", task, "rabbitmqctl", "environment");
   expect(environment).toContain("{channel_max,77}");
   expect(environment).toContain("rabbitmq_shovel");
+  // No service has the former password, so the members restart once more without it.
+  await waitFor(
+    "the end of the former password",
+    { deadlineMs: 600_000, everyMs: 2000 },
+    async () =>
+      (await place.covey.json("services")).every(
+        ({ formerPasswords, phase }) => !formerPasswords && phase === "running",
+      ),
+  );
   await expect(connectTo(await addressOf("bus"), old)).rejects.toThrow("ACCESS_REFUSED");
 });
 

@@ -20,7 +20,7 @@ export function labelOf(text: string): string {
 
 /** The domain as a certificate names it. Takes capitals, other scripts and a pasted URL. */
 export function domainOf(typed: string): string {
-  const { regex, rule } = serviceFields.certificate.fields.domains.of.pattern;
+  const { regex, rule } = serviceFields.domains.of.pattern;
   const domain = domainToASCII(typed.trim().replaceAll(/^https?:\/\/|\.?\/?$/gi, ""));
   if (regex.test(domain)) return domain;
   throw new UsageError(`--domain '${typed}' must be ${rule}. Nothing was changed`);

@@ -1,6 +1,7 @@
 import { DeployBench } from "../../../../test/benches/deploy-bench";
 import { serviceSpec } from "../../../../test/samples/specs";
 import { servicesOf } from "../../../../test/benches/master-bench";
+import { balancerEnv } from "../../../model/balancer/balancer";
 
 const canary = { canary: 1, watchMs: 20_000 } as const;
 
@@ -93,7 +94,7 @@ describe("a canary", () => {
   });
 
   it("whose requests fail at the load balancer is rolled back", async () => {
-    const env = { COVEY_STATUS_TOKEN: "t" };
+    const env = balancerEnv({}, { statusToken: "t" });
     const status = {
       name: "status",
       containerPort: 0,
@@ -115,8 +116,8 @@ describe("a canary", () => {
     const csv = (errors: number): string =>
       [
         "# pxname,svname,stot,econ,eresp,hrsp_5xx,addr",
-        `web,web1,${10 + errors},0,0,${errors},${bench.addressOf(`web.${version}`, "http")}`,
-        `web,web2,1000,0,0,1,${bench.addressOf(`web.${good}`, "http")}`,
+        `web.http.roundrobin,web1,${10 + errors},0,0,${errors},${bench.addressOf(`web.${version}`, "http")}`,
+        `web.http.roundrobin,web2,1000,0,0,1,${bench.addressOf(`web.${good}`, "http")}`,
       ].join("\n");
     answers.set(url, csv(0));
     await bench.pass(2000);
