@@ -45,7 +45,7 @@ export interface RoutesView {
   readonly isServed: boolean;
   /** One sentence with the way out. */
   readonly problem?: string | undefined;
-  /** One sentence about a node that has older ones. Waiting may help. */
+  /** One sentence about what they wait for. It may pass by itself. */
   readonly lag?: string | undefined;
 }
 

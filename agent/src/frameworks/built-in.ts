@@ -138,6 +138,7 @@ function forServices(domains: () => DomainsFramework): NonNullable<ServicesWorld
     claim: (spec, store) => domains().claims.claim(spec, store),
     view: (spec) => domains().view(spec),
     expectHeir: (spec) => domains().successions.expect(spec),
+    inheritsMaintenance: (spec) => domains().successions.inheritsMaintenance(spec),
     usersOf: (spec) => domains().successions.usersOf(spec),
   };
 }

@@ -35,10 +35,10 @@ export interface Route {
   readonly domains: readonly string[];
   /** `ADDRESS:PORT` of each ready instance. */
   readonly servers: readonly string[];
-  /** The id of its entries in the table's `settings`. */
-  readonly settings?: string | undefined;
-  readonly redirect?:
-    { readonly from: readonly string[]; readonly settings: string | undefined } | undefined;
+  /** The hosts that only redirect. */
+  readonly redirects?: readonly string[];
+  /** By domain or redirected host: the id of its entries in the table's `settings`. */
+  readonly settings?: Readonly<Record<string, string | undefined>>;
 }
 
 /** HAProxy looks for the longest key with which `HOST/PATH/` begins, so `/api` misses `/apiary`. */
@@ -48,7 +48,7 @@ export function routeKey({ domain, path }: { domain: string; path?: string | und
 
 /** The host names of the routes, each once. */
 export function hostsIn(routes: readonly Route[]): Set<string> {
-  const keys = routes.flatMap(({ domains, redirect }) => [...domains, ...(redirect?.from ?? [])]);
+  const keys = routes.flatMap(({ domains, redirects = [] }) => [...domains, ...redirects]);
   return new Set(keys.map((key) => key.replace(/\/.*/, "")));
 }
 
@@ -99,14 +99,16 @@ export function serverName(service: string, server: string): string {
  * request finds no server.
  */
 export function targetsOf(
-  { service, domains, settings, redirect }: Route,
+  { service, domains, redirects = [], settings = {} }: Route,
   backend: string = routeNames.noInstance,
 ): { readonly key: string; readonly target: string; readonly settings: string | undefined }[] {
-  const entries = (keys: readonly string[], to: string, id: string | undefined) =>
-    keys.map((key) => ({ key, target: [to, service, id ?? []].flat().join("/"), settings: id }));
+  const entry = (key: string, to: string) => {
+    const id = settings[key];
+    return { key, target: [to, service, id ?? []].flat().join("/"), settings: id };
+  };
   return [
-    ...entries(domains, backend, settings),
-    ...entries(redirect?.from ?? [], routeNames.noInstance, redirect?.settings),
+    ...domains.map((key) => entry(key, backend)),
+    ...redirects.map((key) => entry(key, routeNames.noInstance)),
   ];
 }
 

@@ -15,8 +15,8 @@ import { fingerprint } from "../../model/fingerprint";
 import type { StopAnswer, StopQuestion } from "../../model/open-requests";
 import { everyRole } from "../../model/principal";
 import { balancerOf } from "../../model/balancer/balancer";
-import type { RouteAnswer, RouteQuestion, RouteTable } from "../../model/routes";
-import { hostsIn, routeWaitMs } from "../../model/routes";
+import type { Route, RouteAnswer, RouteQuestion, RouteTable } from "../../model/routes";
+import { hostsIn, routeKey, routeWaitMs } from "../../model/routes";
 import type { ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
@@ -149,8 +149,20 @@ export class DomainsFramework implements Framework<DomainsCommands> {
       .find(Boolean);
     const balancers = [...this.now().offers.keys()];
     const isServed = balancers.every((name) => this.isServedBy(name)) && problem === undefined;
-    const lag = balancers.map((name) => this.lagOf(name)).find(Boolean);
+    // A deploy that moves a domain is about to remove its other holder.
+    const clash = balancers.length > 0 ? problem : undefined;
+    const lag = clash ?? balancers.map((name) => this.lagOf(name)).find(Boolean);
     return { isServed, ...(problem && { problem }), ...(lag && { lag }) };
+  }
+
+  private isServed(claim: Claim): boolean {
+    const offers = [...this.now().offers];
+    const leadsThere = ({ service, domains, redirects = [] }: Route): boolean =>
+      service === claim.service && [...domains, ...redirects].includes(routeKey(claim));
+    return (
+      offers.length > 0 &&
+      offers.every(([name, { table }]) => this.isServedBy(name) && table.routes.some(leadsThere))
+    );
   }
 
   private isServedBy(balancer: string): boolean {
@@ -273,6 +285,7 @@ export class DomainsFramework implements Framework<DomainsCommands> {
       ...this.others,
       routesOf: (spec) => this.view(spec),
       problemOf: (claim) => this.problemOf(claim),
+      isServed: (claim) => this.isServed(claim),
     });
   }
 

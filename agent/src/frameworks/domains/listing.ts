@@ -26,6 +26,8 @@ interface Sight extends ListSources {
   /** undefined: the service has no domains. */
   routesOf(spec: ServiceSpec): RoutesView | undefined;
   problemOf(claim: Claim): string | undefined;
+  /** Every load balancer leads the domain to this service. */
+  isServed(claim: Claim): boolean;
 }
 
 export function listDomains(all: readonly ServiceSpec[], sight: Sight): DomainView[] {
@@ -36,12 +38,13 @@ export function listDomains(all: readonly ServiceSpec[], sight: Sight): DomainVi
     const routes = sight.routesOf(spec);
     return claimsOf(spec).map((claim): DomainView => {
       if (!routes) return ownViewOf(claim, spec, sight);
-      const { notAfterMs, problem } = certificates.viewOf([claim.domain]) ?? {};
+      const ordered = certificates.viewOf([claim.domain]);
+      const { notAfterMs, problem } = ordered ?? {};
       const brought = balancers.map((one) => certificates.broughtUntilMs(one, claim.domain));
       return {
         ...claim,
         url: balancers[0] && urlOf(claim, balancers[0]),
-        isServed: routes.isServed,
+        isServed: sight.isServed(claim) && (!ordered || notAfterMs !== undefined),
         ...(spec.maintenance && { isInMaintenance: true }),
         notAfterMs: notAfterMs ?? brought.find(Boolean),
         problem: sight.problemOf(claim) ?? problem ?? routes.lag,

@@ -46,6 +46,12 @@ it("replaces no instance for any setting, and leaves nothing of one that is gone
   expect(site.haproxy.settings.size).toBe(0);
 });
 
+it("does not list a domain as served before it has a certificate", async () => {
+  site.astray.add(www);
+  await site.put("shop", { domains: [shop, www] });
+  expect(site.commands.domains().map(({ isServed }) => isServed)).toEqual([true, false]);
+});
+
 it.each([
   [{ users: { a: "b" } }, "add 'domains'"],
   [{ domains, redirectFrom: domains }, "remove it from one"],
@@ -73,6 +79,18 @@ describe("a password", () => {
     ]);
     const shown = [view("shop"), services.allServices(), await site.cluster.settled(past)];
     expect(JSON.stringify(shown)).not.toContain("hunter2");
+  });
+
+  it("also guards the paths below it, unless their service has its own", async () => {
+    for (const name of ["shop", "api", "admin"]) await own(name, "acme");
+    await site.put("shop", { domains, users: { a: "b" } });
+    await site.put("api", { domains: [shop, www], path: "/v1/api" });
+    await site.put("admin", { domains, path: "/admin", users: { c: "d" } });
+    expect([`${shop}/v1/api/`, `${www}/v1/api/`, `${shop}/admin/`].map(settingsAt)).toEqual([
+      ["login", `login/${btoa("a:b")}`],
+      [],
+      ["login", `login/${btoa("c:d")}`],
+    ]);
   });
 
   it("keeps a domain from a load balancer that could not ask for it", async () => {
@@ -146,6 +164,25 @@ describe("a service that a deploy renames", () => {
     await site.remove("new");
     expect(servicesAt(shop)).toBeUndefined();
   });
+
+  it.each(["old", "new"])(
+    "stays closed after the maintenance of %s, and is listed as served meanwhile",
+    async (closed) => {
+      await site.put("old", { domains });
+      if (closed === "old") await act(site.bench.services.setMaintenance("old", true));
+      await site.put("new", { domains, cpus: 1000 });
+      if (closed === "new") await act(site.bench.services.setMaintenance("new", true));
+      expect([servicesAt(shop), settingsAt(shop)]).toEqual([["old"], ["maintenance"]]);
+      const served = site.commands.domains().filter(({ isServed }) => isServed);
+      expect([served.map(({ service }) => service), view("new").routes?.lag]).toEqual([
+        ["old"],
+        expect.any(String),
+      ]);
+      await site.put("new", { domains });
+      await site.remove("old");
+      expect([servicesAt(shop), settingsAt(shop)]).toEqual([["new"], ["maintenance"]]);
+    },
+  );
 
   it("ends after half an hour if no successor comes, and at once if none is announced", async () => {
     await site.put("old", { domains });

@@ -28,7 +28,7 @@ export class Successions {
     });
   }
 
-  forget(service: string): void {
+  private forget(service: string): void {
     if (this.awaiting.delete(service)) this.changed();
   }
 
@@ -49,16 +49,26 @@ export class Successions {
     return unready.map((heir) => `the visitors of service '${heir}', which is not ready`);
   }
 
+  /** Whether a service that has one of its domains, or had it until this deploy, is in maintenance. */
+  inheritsMaintenance(spec: ServiceSpec): boolean {
+    const all = [...Object.values(this.host.desired().services), ...this.awaiting.values()];
+    return all.some((one) => one.maintenance && shareDomain(one, spec));
+  }
+
   private isReady(service: string): boolean {
     return this.serversOf(service).length > 0;
   }
 
   private heirsOf(spec: ServiceSpec): string[] {
     if (!spec.domains) return [];
-    const own = claimsOf(spec);
     return Object.values(this.host.desired().services)
       .filter(({ retired, domains }) => domains && !retired)
-      .filter((other) => claimsOf(other).some((claim) => own.some((one) => clashes(one, claim))))
+      .filter((other) => shareDomain(other, spec))
       .map(({ name }) => name);
   }
+}
+
+function shareDomain(a: ServiceSpec, b: ServiceSpec): boolean {
+  const own = claimsOf(a);
+  return claimsOf(b).some((claim) => own.some((one) => clashes(one, claim)));
 }

@@ -18,20 +18,41 @@ export function routesOf(
   const candidates = services
     .map((spec) => ({ spec, servers: serversOf(spec.name) }))
     .sort((a, b) => rank(a) - rank(b) || (a.spec.name < b.spec.name ? -1 : 1));
-  const [taken, settings] = [new Set<string>(), new Settings()];
+  const claims = candidates.flatMap(({ spec }) => claimsOf(spec).map((claim) => ({ claim, spec })));
+  const byPlace = grouped(claims, ({ claim }) => placeOf(claim));
+  const holdersAt = (place: string): ServiceSpec[] =>
+    (byPlace.get(place) ?? []).map(({ spec }) => spec);
+  const settings = new Settings();
+  const settingsOf = (claim: Claim, spec: ServiceSpec): string | undefined =>
+    claim.redirectsTo
+      ? settings.ofRedirect(spec)
+      : settings.of({
+          ...spec,
+          // The visitors of a domain that moves cannot tell which of its services is meant.
+          maintenance: holdersAt(placeOf(claim)).some(({ maintenance }) => maintenance),
+          // A password for a site also guards the paths that other services have below it.
+          users: placesAbove(claim)
+            .map((place) => holdersAt(place)[0]?.users)
+            .find(Boolean),
+        });
   const routes = candidates.flatMap(({ spec, servers }): Route | [] => {
-    const won = claimsOf(spec).filter((one) => !taken.has(placeOf(one)) && taken.add(placeOf(one)));
+    const won = claimsOf(spec).filter((claim) => holdersAt(placeOf(claim))[0] === spec);
     if (won.length === 0) return [];
-    const from = won.filter(({ redirectsTo }) => redirectsTo).map(routeKey);
     return {
       service: spec.name,
       domains: won.filter(({ redirectsTo }) => !redirectsTo).map(routeKey),
+      redirects: won.filter(({ redirectsTo }) => redirectsTo).map(routeKey),
       servers: servers.toSorted(),
-      settings: settings.of(spec),
-      redirect: from.length > 0 ? { from, settings: settings.ofRedirect(spec) } : undefined,
+      settings: Object.fromEntries(won.map((claim) => [routeKey(claim), settingsOf(claim, spec)])),
     };
   });
   return { routes, settings: settings.entries };
+}
+
+/** The claim's own place first, and its bare domain last. */
+function placesAbove(claim: Claim): string[] {
+  const parts = placeOf(claim).split("/");
+  return parts.map((_, cut) => parts.slice(0, parts.length - cut).join("/"));
 }
 
 interface Candidate {

@@ -103,6 +103,7 @@ export interface ServicesWorld {
     view(spec: ServiceSpec): ServiceView["routes"];
     /** A deploy removes the service, and is about to give its domains to another. */
     expectHeir(spec: ServiceSpec): void;
+    inheritsMaintenance(spec: ServiceSpec): boolean;
     /** The visitors for whom a removed service must run on. */
     usersOf(spec: ServiceSpec): readonly string[];
   };
@@ -460,7 +461,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   /** Stores another definition of a service, and remembers who wanted it. */
   private async commit(change: Change, { endsFormer = false } = {}): Promise<ServiceView> {
-    await this.specs.put(change.after, { endsFormer });
+    // A rename must not open a site that is closed.
+    const isClosed =
+      !change.before && this.world.domains?.inheritsMaintenance(change.after) === true;
+    await this.specs.put(change.after, { endsFormer, isClosed });
     this.history.note(change);
     return inTurn(this.host, () => this.view(change.after.name));
   }

@@ -106,7 +106,7 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
 function unpublishedOf({ certificate, routes }: ServiceView) {
   const ofRoutes = routes?.isServed === false && {
     what: "a load balancer",
-    problem: routes.problem,
+    problem: routes.lag === undefined ? routes.problem : undefined,
     otherwise: routes.lag ?? "not every instance of the load balancers serves its domains yet",
   };
   if (!certificate || (certificate.delivered && certificate.problem === undefined)) return ofRoutes;

@@ -17,7 +17,7 @@ export class SpecWriter {
 
   constructor(private readonly host: Host) {}
 
-  put(wanted: ServiceSpec, { endsFormer = false } = {}): Promise<void> {
+  put(wanted: ServiceSpec, { endsFormer = false, isClosed = false } = {}): Promise<void> {
     // A definition that a rollback brings back may be older than these facts, or have ones that are gone.
     const stored = this.host.desired().services[wanted.name];
     const {
@@ -30,7 +30,7 @@ export class SpecWriter {
     const spec = {
       ...rest,
       ...(stored?.retired && { retired: true }),
-      ...(stored?.maintenance && wanted.domains && { maintenance: true }),
+      ...((stored?.maintenance ?? isClosed) && wanted.domains && { maintenance: true }),
       ...(formerSecrets.length > 0 && { formerSecrets }),
     };
     return this.write(spec.name, { kind: "put-service", spec });
