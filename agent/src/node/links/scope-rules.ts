@@ -36,7 +36,7 @@ export function scopeRules(
   }
   const scopes = table.scopes.flatMap((ends, index) => {
     const clients = addressesOf((owner) => ends.owners.includes(owner));
-    const from = `ip saddr { ${clients.join(", ")} }`;
+    const from = matching("ip saddr", clients);
     return clients.length === 0 ? [] : [{ ends, from, name: `scope_${index}` }];
   });
   return {
@@ -46,35 +46,45 @@ export function scopeRules(
       intervals("chosen_ports", "inet_service", rangesOf(table.chosen)),
       ...scopes.map(({ name, ends }) => chainOf(name, ends, ownAddress)),
     ].join(""),
-    first: scopes.map(({ from, name }) => `${from} jump ${name}`),
+    first: scopes.flatMap(({ from, name }) => from.map((one) => `${one} jump ${name}`)),
     atNode: [
       ...acceptingPorts("open_ports"),
       "meta l4proto { tcp, udp } th dport @declared_ports goto not_linked",
       // A range of one system may contain the port that another has declared, so ranges come last.
-      ...scopes.map(({ from, name }) => `${from} tcp dport @${name}_chosen accept`),
+      ...scopes.flatMap(({ from, ends }) =>
+        rangesOf(ends.chosen).flatMap((range) =>
+          from.map((one) => `${one} tcp dport ${range} accept`),
+        ),
+      ),
       "tcp dport @chosen_ports goto not_linked",
     ],
   };
 }
 
 /** A task also finds its own node at the bridge's address. */
-function chainOf(
-  name: string,
-  { addresses, ports, chosen }: ScopeEnds,
-  ownAddress: string,
-): string {
-  const local = ports.flatMap((one) => (one.address === ownAddress ? one.ports : []));
-  return [
-    set(`${name}_tasks`, "ipv4_addr", addresses.filter(isIpv4)),
-    portSet(`${name}_ports`, ports),
-    set(`${name}_local`, "inet_service", local),
-    intervals(`${name}_chosen`, "inet_service", rangesOf(chosen)),
-    chain(name, [
-      `ip daddr @${name}_tasks accept`,
-      ...acceptingPorts(`${name}_ports`),
-      `fib daddr type local meta l4proto { tcp, udp } th dport @${name}_local accept`,
-    ]),
-  ].join("");
+function chainOf(name: string, { addresses, ports }: ScopeEnds, ownAddress: string): string {
+  const atPorts = ports
+    .filter(({ address }) => isIpv4(address))
+    .flatMap(({ address, ports: own }) =>
+      [`ip daddr ${address}`, ...(address === ownAddress ? ["fib daddr type local"] : [])].flatMap(
+        (to) => ["tcp", "udp"].flatMap((protocol) => matching(`${to} ${protocol} dport`, own)),
+      ),
+    );
+  const matches = [...matching("ip daddr", addresses.filter(isIpv4)), ...atPorts];
+  return chain(
+    name,
+    matches.map((one) => `${one} accept`),
+  );
+}
+
+/** `nft` asks the kernel for each set apart, so sets for 50 small scopes would double a task's start. */
+const rulesMost = 8;
+
+/** A packet fits one of these if the field has one of the values. */
+function matching(field: string, values: readonly (string | number)[]): string[] {
+  const distinct = [...new Set(values)];
+  if (distinct.length > rulesMost) return [`${field} { ${distinct.join(", ")} }`];
+  return distinct.map((one) => `${field} ${one}`);
 }
 
 function portSet(name: string, nodes: readonly NodePorts[]): string {
