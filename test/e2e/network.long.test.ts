@@ -7,7 +7,7 @@ import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { findAgents, findSupervisors, startAgents } from "../../scripts/lab/agents";
 import { upgradeDocker } from "../../scripts/lab/docker-upgrade";
 import { missingForLab } from "../../scripts/lab/lab-programs";
-import { waitToPass } from "../../scripts/wait";
+import { waitFor, waitToPass } from "../../scripts/wait";
 import { type Capture, capture } from "./encryption/capture";
 import { hostedPort, hosts, patience, ports, Site } from "./network/site";
 import { expectDone } from "./terraform-project";
@@ -271,6 +271,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("lets no other service answer a client whose agent is down while its targets change", async () => {
       await stopAgent("h1");
+      await waitFor("a master, which h1 may have been", patience, () => site.taskOn("h2", "api"));
       const stale = await Promise.all(["h2", "h3"].map((name) => site.addressOf(name, "api")));
       // `stranger` listens on the port too, and starts as often as `api`.
       for (let round = 0; round < 3; round++)
