@@ -4,6 +4,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   symlinkSync,
@@ -104,6 +105,7 @@ async function built(version: ReleasedVersion): Promise<string> {
   try {
     await unpackRelease(version, tree);
     linkPackages(tree);
+    skipTypeChecks(tree);
     const building = { cwd: tree, deadlineMs: buildDeadlineMs };
     await run(process.execPath, ["--import", "tsx", "scripts/build.ts"], building);
     const finished = collect(tree, version);
@@ -112,6 +114,13 @@ async function built(version: ReleasedVersion): Promise<string> {
     rmSync(tree, { recursive: true, force: true });
   }
   return folder;
+}
+
+/** A release was checked against the typings of its day, and today's may differ. */
+function skipTypeChecks(tree: string): void {
+  const file = join(tree, "tsconfig.base.json");
+  const text = readFileSync(file, "utf8");
+  writeFileSync(file, text.replace('"compilerOptions": {', '$& "noCheck": true,'));
 }
 
 function collect(tree: string, version: string): string {
