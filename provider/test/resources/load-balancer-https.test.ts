@@ -74,7 +74,7 @@ test.each<[string, Model]>([
   ["only on loopback", { https: { domains }, listeners: [{ ...web, loopback: true }] }],
   ["must differ", { https: { domains }, stats: { port: 443 } }],
   ["speaks plain HTTP", { https: { domains }, listeners: [{ ...web, mode: "tcp" }] }],
-  ["without a wildcard", { https: { domains: ["*.shop.test"] } }],
+  ["set 'dns' for that zone", { https: { domains: ["*.shop.test"] } }],
   ["key does not belong", withOwn({ key: other.key })],
   ["key has a passphrase", withOwn({ key: locked })],
   ["key is damaged", withOwn({ key: own.key.slice(0, 100) })],

@@ -51,6 +51,7 @@ describe("the defaults of a node", () => {
     local: null,
     // No plan reaches a machine whose host is unknown.
     ssh: { host: UNKNOWN, ...ssh },
+    public_addresses: [],
     ...more,
   });
   const planOf = async (config: Model): Promise<Model> =>
@@ -105,7 +106,7 @@ describe("the defaults of a node", () => {
 
 describe("a node's firewall", () => {
   // No plan reaches a machine whose host is unknown.
-  const remote = { ...base, local: null, ssh: { host: UNKNOWN } };
+  const remote = { ...base, local: null, ssh: { host: UNKNOWN }, public_addresses: [] };
   const hashOf = async (more: Model): Promise<unknown> => {
     const { planned } = await terraform.plan({ ...remote, cluster: base.cluster, ...more });
     return (planned as Model)["config_hash"];
@@ -129,6 +130,7 @@ describe("a node's firewall", () => {
     ]);
     expect(new Set(hashes).size).toBe(4);
     expect(await hashOf({ firewall: { allow: [UNKNOWN] } })).toBe(UNKNOWN);
+    expect(await hashOf({ public_addresses: null })).toBe(UNKNOWN);
   });
 
   test("may have encryption, which is part of the configuration with its MTU", async () => {

@@ -142,11 +142,16 @@ function planAddress(
   return address;
 }
 
+/** It is part of the configuration only as the default of `public_addresses`. */
+function hostOf(ssh: NodePlan["ssh"]): string | Unknown {
+  return isUnknown(ssh) ? UNKNOWN : (ssh?.host ?? "");
+}
+
 function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unknown {
   const { name, address, data_dir, docker_socket, docker, resources, attributes, prepare } = plan;
   const given = { name, address, data_dir, docker_socket, docker, resources, attributes, prepare };
   const { encryption, network, logs, public_addresses: publicAddresses, ssh } = plan;
-  const sshHost = isUnknown(ssh) ? UNKNOWN : (ssh?.host ?? "");
+  const sshHost = publicAddresses === null ? hostOf(ssh) : "";
   const parts = { encryption, network, logs, publicAddresses, sshHost };
   const firewall = planFirewall(plan);
   if (key === undefined || !allKnown(given) || !allKnown(parts) || isUnknown(firewall))
