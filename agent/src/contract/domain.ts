@@ -19,7 +19,7 @@ export interface DomainAddress {
   readonly address: string;
   /** Absent: no node has it. It may be that of a proxy or a router. */
   readonly node?: string | undefined;
-  /** That node has a ready instance of a load balancer for the domain. */
+  /** The address's node has a ready instance of a load balancer for the domain. */
   readonly isLiving: boolean;
 }
 

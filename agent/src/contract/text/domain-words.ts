@@ -14,7 +14,7 @@ export function domainWithPath({ domain, path = "" }: DomainView): string {
   return domain + path;
 }
 
-/** What the load balancers do with its requests. */
+/** Tells what the load balancers do with the domain's requests. */
 export function servingOf({ isServed, isInMaintenance, redirectsTo }: DomainView): DomainFact {
   if (isServed === false) return { tone: "warn", label: "not served" };
   if (redirectsTo !== undefined) return { tone: "good", label: `redirects to ${redirectsTo}` };

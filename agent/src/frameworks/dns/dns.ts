@@ -250,7 +250,7 @@ export class DnsFramework implements Framework<DnsCommands> {
     return !this.host.desired().nodes[node] || this.host.master?.isLost(node) === true;
   }
 
-  /** Those in records that no load balancer keeps. */
+  /** The addresses of dead nodes in records that no load balancer keeps. */
   private deadAddresses(): DeadAddress[] {
     const owners = this.addresses.owners();
     const { nodes } = this.host.desired();

@@ -5,7 +5,7 @@ import type { RecordSet, SetChange } from "../../ports/dns-zone";
 import { markedBy, markOf, ownerText, proofIn, proofText } from "./marks";
 import { lineOf, type Picture } from "./picture";
 
-/** Of each family. More spread the load no better, and a larger answer no longer fits one datagram. */
+/** The limit for each family. More addresses spread no load better, and would not fit one datagram. */
 const addressesMost = 16;
 
 export interface Wanted {

@@ -19,11 +19,11 @@ export interface ZoneAccess {
   readonly secret: string;
 }
 
-/** What the cluster serves at this moment. */
+/** The names and addresses that the cluster serves at this moment. */
 export interface Served {
   /** The living addresses of each name in the zone. */
   readonly names: Wanted["names"];
-  /** Those of all the zone's load balancers. */
+  /** The living addresses of all the zone's load balancers. */
   readonly addresses: readonly string[];
   /** false: a service cannot be read, so a name that is missing here may still be wanted. */
   readonly isWhole: boolean;
@@ -33,7 +33,7 @@ export interface Served {
 export class ZoneKeeper {
   private readonly writer: ZoneWriter;
   private isBusy = false;
-  /** Of orders under way. */
+  /** The proofs of the orders that are under way. */
   private readonly proofs = new Set<Proof>();
   /** Times are monotonic. Since when nobody wants a name or the text of a proof. */
   private unwantedMs = new Map<string, number>();
@@ -139,7 +139,7 @@ export class ZoneKeeper {
     return remove;
   }
 
-  /** What nobody wants any more stays for a while. An order of an earlier master may need its proof. */
+  /** An unwanted name or proof stays for a while. An order of an earlier master may need its proof. */
   private wantedIn(picture: Picture): Wanted {
     const { cluster } = this.world;
     const served = this.served();

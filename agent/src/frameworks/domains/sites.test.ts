@@ -1,4 +1,4 @@
-/** What services say about their domains, from the master's commands to HAProxy's maps. */
+/** The settings of services' domains travel from the master's commands to HAProxy's maps. */
 import { DomainsBench } from "../../../test/benches/domains-bench";
 import { domainProblems } from "../../contract/domain";
 import { ownersFramework } from "../owners/owners";

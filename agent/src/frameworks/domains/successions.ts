@@ -40,7 +40,7 @@ export class Successions {
     return [...this.awaiting.values()].filter(({ name }) => !Object.hasOwn(services, name));
   }
 
-  /** Who needs the removed service to run on, in words. */
+  /** Names the visitors who need the removed service to run on. */
   usersOf(spec: ServiceSpec): string[] {
     const heirs = this.heirsOf(spec);
     if (heirs.length === 0)

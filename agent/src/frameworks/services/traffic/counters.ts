@@ -8,7 +8,7 @@ interface Counted {
   readonly errors: number;
 }
 
-/** What a load balancer has counted since its start. */
+/** A load balancer's counts for one server or backend, since its start. */
 export interface Row extends Counted {
   /** A later instance or service may take over a slot, with its numbers. */
   readonly slot: string;
@@ -63,7 +63,7 @@ function rowOf(service: string, cell: (name: string) => string): Row | [] {
   };
 }
 
-/** What a row has counted since it was last seen. */
+/** A row's counts since it was last seen. */
 export interface Growth extends Counted, Pick<Row, "server"> {
   readonly tookMs: number;
 }
