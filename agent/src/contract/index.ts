@@ -216,6 +216,7 @@ export { volumeActionSchema, volumeSchema } from "./volume";
 export type {
   DrillView,
   ParsedVolume,
+  StandbyView,
   VolumeAction,
   VolumeMemberView,
   VolumeState,

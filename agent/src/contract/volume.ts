@@ -119,6 +119,37 @@ export interface VolumeMemberView {
   readonly givenUp: string | undefined;
   readonly snapshots: Copy["snapshots"];
   readonly oldCopies: readonly OldCopyView[];
+  /** undefined: the master is of a version without standby copies. */
+  readonly standby?: StandbyView | undefined;
+  /** The present data has come from a standby copy. */
+  readonly takeover?: TakeoverView | undefined;
+}
+
+/** It has either `copy` or `reason`. */
+export interface StandbyView {
+  /** The complete copy, on a node that is available. It holds the state of `atMs`, calendar time. */
+  readonly copy?: { readonly id: string; readonly node: string; readonly atMs: number } | undefined;
+  /** Why no copy could take over at present. */
+  readonly reason?: string | undefined;
+  /** The present time from one update to the next. */
+  readonly everyMs: number;
+  /** Why `everyMs` is longer than the volume asks for. */
+  readonly slowed?: string | undefined;
+  /** Why the last update has failed. */
+  readonly failure?: string | undefined;
+  /** The copy has missed several updates, or a damaged source keeps it from getting any. */
+  readonly isOld?: true | undefined;
+}
+
+/** All times are calendar times. */
+export interface TakeoverView {
+  readonly atMs: number;
+  /** The volume lacks the writes after this time. */
+  readonly stateMs: number;
+  /** The node that had the volume before. */
+  readonly from: string;
+  /** That node is back with those writes: one sentence that says how to read them. */
+  readonly newerData?: string | undefined;
 }
 
 interface OldCopyView extends Pick<OldCopy, "id" | "node" | "storage" | "foreign" | "doomed"> {

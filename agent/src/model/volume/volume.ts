@@ -240,6 +240,18 @@ export const volumeFields = {
     },
     says: "Regular snapshots on the volume's own node. They undo mistakes, but are lost with the node.",
   }),
+  standby: flag({
+    optional: true,
+    since: "0.6.0",
+    says: "Keeps a copy on a second node, which becomes the volume when its own node is declared gone. A volume with several members or a `storage` has none. Default: true.",
+  }),
+  standbyEveryMs: whole({
+    optional: true,
+    min: 1000,
+    max: longest,
+    since: "0.6.0",
+    says: "Time from one update of the standby copy to the next. It grows if an update pauses the volume's tasks for over 0.2 s. Default: 30 s.",
+  }),
   backup: object({
     optional: true,
     fields: backupFields,
@@ -253,7 +265,7 @@ export const volumeFields = {
   onNodeGone: choice({
     words: ["wait", "restore"],
     default: "wait",
-    says: "`restore`: when its node is declared gone, the volume starts elsewhere with its newest backup.",
+    says: "`restore`: when its node is declared gone, a volume without a standby copy starts elsewhere with its newest backup.",
   }),
   onDestroy: choice({
     words: ["keep", "delete"],
