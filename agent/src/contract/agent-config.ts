@@ -232,8 +232,8 @@ export const agentConfigSchema = z
       .optional(),
     /** Keeps an active ufw or firewalld open for the cluster and its listeners. */
     opensHostFirewall: z.boolean().optional(),
-    /** The form `auto` of a new volume does not fall back to a directory, whose size is not enforced. */
-    enforcesVolumeSizes: z.boolean().optional(),
+    /** The machine is a server of its own, reached by SSH, and not a laptop or a container. */
+    isServer: z.boolean().optional(),
     mesos: z
       .strictObject({
         /**

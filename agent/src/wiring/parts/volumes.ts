@@ -39,7 +39,7 @@ export function volumesPart(
     cluster: config.cluster,
     services: new StorageContainers(docker, containers),
     root,
-    enforcesSizes: config.enforcesVolumeSizes,
+    enforcesSizes: config.isServer,
     findNamed: (name) => findNamedVolume(docker, name),
     dial: (source) => client.stream(source.node, "Read", source),
     openArchive: (source) => imports.archives.open(source),

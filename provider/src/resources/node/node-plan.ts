@@ -167,6 +167,7 @@ function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unkn
         resources: offeredResources(given.resources, given.docker),
         key,
         mesh: key.mesh ?? defaultMesh(plan.ssh !== null),
+        isServer: plan.ssh !== null,
         firewall,
         ...parts,
       },

@@ -357,6 +357,7 @@ function factsOf(plan: NodeModel): NodeFacts {
     address: present(plan.address, "address"),
     publicAddresses: plan.public_addresses,
     sshHost: plan.ssh?.host,
+    isServer: plan.ssh !== null,
     dataDir: present(plan.data_dir, "data_dir"),
     dockerSocket: plan.docker_socket,
     resources: offeredResources(plan.resources, plan.docker),

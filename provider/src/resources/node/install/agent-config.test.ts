@@ -151,3 +151,13 @@ it.each([
   const config = agentConfigSchema.parse(agentConfig({ ...facts, ...given }, machine));
   expect({ sshAddress: config.sshAddress, publicAddresses: config.publicAddresses }).toEqual(told);
 });
+
+it("can write every switch that the agent reads", () => {
+  const switches = Object.entries(agentConfigSchema.shape)
+    .filter(([, field]) => field.safeParse(true).success)
+    .map(([name]) => [name, true]);
+  expect(switches).toContainEqual(["isServer", true]);
+  expect(agentConfig({ ...facts, isServer: true, prepare: true }, machine)).toMatchObject(
+    Object.fromEntries(switches) as object,
+  );
+});

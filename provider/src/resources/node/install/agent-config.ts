@@ -18,6 +18,7 @@ export interface NodeFacts {
   readonly address: string;
   readonly publicAddresses?: NodeModel["public_addresses"];
   readonly sshHost?: string | undefined;
+  readonly isServer?: boolean;
   readonly dataDir: string;
   readonly dockerSocket: string;
   readonly resources: NodeModel["resources"];
@@ -81,6 +82,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     ...networkConfig(facts),
     ...logsConfig(facts.logs),
     ...(facts.prepare === true && { opensHostFirewall: true }),
+    ...(facts.isServer === true && { isServer: true }),
     preset: facts.mesh,
   };
 }
