@@ -16,7 +16,10 @@ const common = {
     "/node_modules/(?!(commander|fast-check|pure-rand|asn1js|@peculiar/[^/]+)/)",
   ],
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
-  setupFilesAfterEnv: ["<rootDir>/scripts/test-run/equal-buffers.ts"],
+  setupFilesAfterEnv: [
+    "<rootDir>/scripts/test-run/equal-buffers.ts",
+    "<rootDir>/scripts/test-run/seeded.ts",
+  ],
   moduleNameMapper: {
     "^@covey/agent/(client|contract)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/agent/(archive|files|x509)$": "<rootDir>/agent/src/lib/$1/index.ts",
