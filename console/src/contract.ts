@@ -17,7 +17,8 @@ export {
   parseBackups,
   periodInWords,
 } from "../../agent/src/contract/text/backup-list";
-export { domainWithPath, resolvingOf, servingOf } from "../../agent/src/contract/text/domain-words";
+export { placeOf } from "../../agent/src/contract/text/place";
+export { resolvingOf, servingOf } from "../../agent/src/contract/text/domain-words";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
 export {
   code,

@@ -1,5 +1,5 @@
-import { type DomainView, formatTime } from "../contract/index";
-import { domainWithPath, resolvingOf, servingOf } from "../contract/text/domain-words";
+import { type DomainView, formatTime, placeOf } from "../contract/index";
+import { resolvingOf, servingOf } from "../contract/text/domain-words";
 import type { Question } from "./question";
 import { cell, table } from "./table";
 
@@ -13,7 +13,7 @@ export function showDomains(domains: readonly DomainView[]): string {
   return table(
     ["DOMAIN", "SERVICE", "CERTIFICATE UNTIL", "STATE", "DNS", "PROBLEM"],
     domains.map((one) => [
-      domainWithPath(one),
+      placeOf(one),
       one.service,
       one.notAfterMs === undefined ? "-" : formatTime(one.notAfterMs),
       servingOf(one).label,

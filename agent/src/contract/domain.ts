@@ -2,6 +2,9 @@ import { balancerOf } from "../model/balancer/balancer";
 import { saysNothing } from "../model/definition/field";
 import { pathOf, type Site, siteFields, siteLimits } from "../model/site";
 import type { RuleProblem } from "./rule";
+import { placeOf } from "./text/place";
+
+export { placeOf };
 
 /** A host name that a service has: by its `domains`, or by the rules of a load balancer. */
 export interface Claim {
@@ -76,9 +79,14 @@ export function claimsOf(spec: Claiming): Claim[] {
   });
 }
 
-/** The host with the path, as users write it. */
-export function placeOf({ domain, path = "" }: Claim): string {
-  return domain + path;
+/** The service that gets the claim's requests so far, or else the one with the host's shortest path. */
+export function nearestTo<T extends Claim>(claim: Claim, others: readonly T[]): T | undefined {
+  const sorted = others
+    .filter(({ domain, service }) => domain === claim.domain && service !== claim.service)
+    .filter(({ leadsTo }) => !leadsTo)
+    .toSorted((a, b) => placeOf(a).length - placeOf(b).length);
+  const above = sorted.findLast((one) => `${placeOf(claim)}/`.startsWith(`${placeOf(one)}/`));
+  return above ?? sorted[0];
 }
 
 /** Load balancers may share a host. One that leads a host to a service does not take it from it. */

@@ -25,7 +25,15 @@ export { defaultIsolation, refusesPackets } from "../model/node/cluster-network"
 export { scopeKeyOf } from "../model/node/scope-table";
 export { setDockerOpenings } from "../model/node/docker-openings";
 export { contains, overlaps } from "../model/node/ipv4-block";
-export { type Claim, claimsOf, clashes, domainProblems, placeOf, type DomainView } from "./domain";
+export {
+  type Claim,
+  claimsOf,
+  clashes,
+  domainProblems,
+  nearestTo,
+  placeOf,
+  type DomainView,
+} from "./domain";
 export { balancerSockets, boundsMs, recent, streamNiceness } from "../model/requests";
 export {
   balancerEnv,

@@ -49,6 +49,19 @@ it("is refused to another stack in its plan, and both ways out work", async () =
   expect((await stackOf("blog").apply(blog)).error).toBe("");
 });
 
+it.each([
+  ["a path below it", {}, { path: "/blog" }],
+  ["the rest of its host", { path: "/shop" }, {}],
+])("has %s refused in another stack's plan, until its owner consents", async (_, ours, theirs) => {
+  const own = await stackOf("shop").apply({ ...web, ...ours });
+  const blog = { ...web, name: "blog", ...theirs };
+  expect(await refusalOf(stackOf("shop"), blog)).toBe("");
+  expect(await refusalOf(stackOf("blog"), blog)).toContain('sharedWith: ["blog"]');
+  await stackOf("shop").apply({ ...web, ...ours, shared_with: ["blog"] }, own);
+  expect(await refusalOf(stackOf("other"), blog)).toContain('sharedWith: ["other"]');
+  expect((await stackOf("blog").apply(blog)).error).toBe("");
+});
+
 it("is refused to a second service of the same plan", async () => {
   const terraform = stackOf("shop");
   expect(await refusalOf(terraform, web)).toBe("");

@@ -9,11 +9,6 @@ export interface DomainFact {
 
 const unknown: DomainFact = { tone: "idle", label: "unknown" };
 
-/** `example.org/api` */
-export function domainWithPath({ domain, path = "" }: DomainView): string {
-  return domain + path;
-}
-
 /** Tells what the load balancers do with the domain's requests. */
 export function servingOf({ isServed, isInMaintenance, redirectsTo }: DomainView): DomainFact {
   if (isServed === false) return { tone: "warn", label: "not served" };

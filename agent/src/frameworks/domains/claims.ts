@@ -1,4 +1,4 @@
-import { type Claim, claimsOf, placeOf } from "../../contract/domain";
+import { type Claim, claimsOf, nearestTo, placeOf } from "../../contract/domain";
 import type { OwnersView } from "../../contract/owner";
 import { fitsAny } from "../../model/access/scopes";
 import { domainsMost } from "../../model/routes";
@@ -9,9 +9,9 @@ import type { FrameworkHost } from "../../ports/framework";
 import { holdersOf } from "./tables";
 
 /**
- * Refuses a domain that another owner has. A plan refuses it earlier, but cannot see a deploy that
- * runs at the same time. Two services of one stack may have it, so that a deploy can move it.
- * A path below the domain of another stack needs that stack's consent.
+ * Refuses a domain that another owner has, and a path below it without that owner's consent. A plan
+ * refuses both earlier, but cannot see a deploy that runs at the same time. Two services of one stack
+ * may have a domain, so that a deploy can move it.
  */
 export class Claims {
   private readonly turns = new Semaphore(1);
@@ -63,7 +63,7 @@ export class Claims {
     const own = stackOf(spec.name);
     const names = [spec.scope, own].filter((name) => name !== undefined);
     for (const claim of shared) {
-      const { service, path } = nearestTo(claim, holders.get(claim.domain) ?? []);
+      const { service, path } = nearestTo(claim, holders.get(claim.domain) ?? []) ?? claim;
       if (own !== undefined && stackOf(service) === own) continue;
       const has = `domain ${claim.domain}${path ?? ""} belongs to service '${service}'`;
       if (path === claim.path)
@@ -79,11 +79,4 @@ export class Claims {
         );
     }
   }
-}
-
-/** The holder that gets the claim's requests so far, or else the one with the shortest path. */
-function nearestTo(claim: Claim, holders: readonly Claim[]): Claim {
-  const sorted = holders.toSorted((a, b) => placeOf(a).length - placeOf(b).length);
-  const above = sorted.findLast((one) => `${placeOf(claim)}/`.startsWith(`${placeOf(one)}/`));
-  return above ?? sorted[0] ?? claim;
 }

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { type DomainView, domainWithPath, keyOf, resolvingOf, servingOf } from "../../contract";
+import { type DomainView, placeOf, keyOf, resolvingOf, servingOf } from "../../contract";
 import { nowMs } from "../../live/clock";
 import { links } from "../../route/links";
 import { formatDate } from "../../text/times";
@@ -73,10 +73,10 @@ function hasExpired({ notAfterMs = Infinity }: DomainView): boolean {
 }
 
 function DomainLink({ domain }: DomainProps): VNode {
-  if (domain.url === undefined) return <span class="domain">{domainWithPath(domain)}</span>;
+  if (domain.url === undefined) return <span class="domain">{placeOf(domain)}</span>;
   return (
     <a class="domain" href={domain.url} target="_blank" rel="noreferrer">
-      {domainWithPath(domain)}
+      {placeOf(domain)}
     </a>
   );
 }

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { domainWithPath } from "../../contract";
+import { placeOf } from "../../contract";
 import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { matchesWords } from "../../text/words";
@@ -11,7 +11,7 @@ import { DomainTable } from "./domain-table";
 export function DomainsPage(): VNode {
   const domains = live.domains.list.value
     .filter(({ service }) => isInChosenScope(live.services.get(service)?.spec ?? {}))
-    .filter((one) => matchesWords(`${domainWithPath(one)} ${one.service}`, filterText()));
+    .filter((one) => matchesWords(`${placeOf(one)} ${one.service}`, filterText()));
   return (
     <ListPage
       title="Domains"

@@ -1,4 +1,4 @@
-import { domainWithPath } from "../../contract";
+import { placeOf } from "../../contract";
 import { live } from "../../live/cluster";
 import { areas, links } from "../../route/links";
 import { knownRuns } from "../jobs/standing";
@@ -25,7 +25,7 @@ export function allPlaces(): Place[] {
     })),
     ...live.domains.list.value.map((domain) => ({
       kind: "domain",
-      label: domainWithPath(domain),
+      label: placeOf(domain),
       href: links.service(domain.service),
       keywords: domain.url ?? "",
     })),

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { domainWithPath, type ServiceView } from "../../contract";
+import { placeOf, type ServiceView } from "../../contract";
 import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { links } from "../../route/links";
@@ -56,7 +56,7 @@ function domainLinks({ spec }: ServiceView): VNode {
 }
 
 function searchedText({ spec }: ServiceView): string {
-  const domains = domainsOf(spec.name, live.domains.list.value).map(domainWithPath);
+  const domains = domainsOf(spec.name, live.domains.list.value).map(placeOf);
   return [spec.name, spec.image, ...domains].join(" ");
 }
 

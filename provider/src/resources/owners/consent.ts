@@ -54,6 +54,11 @@ export function consents(found: unknown, client: Model, { stack }: Stack): boole
   );
 }
 
+/** The name that an owner must write in `sharedWith`. */
+export function askedName({ scope }: Model, { stack }: Stack): string {
+  return typeof scope === "string" ? scope : stack;
+}
+
 export function notShared(
   { prop, thing }: Use,
   owner: Owner,
@@ -61,7 +66,7 @@ export function notShared(
   own: Stack,
 ): PluginError {
   const { declared, name, kind } = thing;
-  const asked = typeof client["scope"] === "string" ? client["scope"] : own.stack;
+  const asked = askedName(client, own);
   const wayOut =
     kind === "image"
       ? "Build the image in this stack. The cluster stores equal layers once."

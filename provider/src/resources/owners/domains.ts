@@ -1,5 +1,5 @@
 /** A domain leads to one service. These are the refusals of a second. */
-import { type Claim, clashes, type Owner, placeOf } from "@covey/agent/contract";
+import { type Claim, clashes, nearestTo, type Owner, placeOf } from "@covey/agent/contract";
 import { PluginError, type ResourceContext } from "../../plugin";
 import type { ProviderData } from "../provider-data";
 import type { Stack } from "./stack";
@@ -35,6 +35,28 @@ export function refuseSecondClaim(
         ["domains"],
       );
   }
+}
+
+/** The cluster's claims that the new ones would take, and then those whose host they would share. */
+export function neighboursOf(
+  claims: readonly Claim[],
+  all: readonly Claim[],
+): { readonly claim: Claim; readonly other: Claim }[] {
+  const taken = claims.flatMap((claim) =>
+    all.filter((other) => clashes(claim, other)).map((other) => ({ claim, other })),
+  );
+  const shared = claims.flatMap((claim) => {
+    const other = claim.leadsTo ? undefined : nearestTo(claim, all);
+    return other ? { claim, other } : [];
+  });
+  return [...taken, ...shared];
+}
+
+export function pathNotShared(claim: Claim, other: Claim, asked: string): PluginError {
+  return new PluginError(
+    `Domain ${claim.domain} is not shared with this stack`,
+    `Service '${other.service}' of another stack has ${placeOf(other)}, so '${claim.service}' needs its consent for ${placeOf(claim)}. Give '${claim.service}' another domain. Or let the owner add this line to '${other.service}', and deploy that stack first:\n\n  sharedWith: [${JSON.stringify(asked)}],`,
+  );
 }
 
 export function takenDomain(

@@ -19,8 +19,8 @@ import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import type { AddressOf } from "../replacements/refusals";
 import { deadlineIn } from "../waiting";
-import { consents, grantorsOf, notShared, referencesIn, useOf } from "./consent";
-import { newClaims, refuseSecondClaim, takenDomain } from "./domains";
+import { askedName, consents, grantorsOf, notShared, referencesIn, useOf } from "./consent";
+import { neighboursOf, newClaims, pathNotShared, refuseSecondClaim, takenDomain } from "./domains";
 import { belongsToAnother, existsAlready, leftAlone, takesFromAnother } from "./refusals";
 import type { Stack } from "./stack";
 import { takenOver, type Thing, thingOf, type ThingType, thingTypes } from "./thing";
@@ -28,6 +28,12 @@ import { takenOver, type Thing, thingOf, type ThingType, thingTypes } from "./th
 type Context = ResourceContext<ProviderData>;
 type Definition = Resource<ProviderData>["definition"];
 type Model = Readonly<Record<string, unknown>>;
+
+interface Claimant {
+  readonly thing: Thing;
+  readonly claims: readonly Claim[];
+  readonly model: Model;
+}
 
 const ownerKey = "owner";
 
@@ -82,7 +88,7 @@ export class Owners {
     return {
       create: async (context, plan) => {
         await this.#refuseTakeOver(context as Context, takenOver(type, plan, undefined));
-        await this.#refuseDomains(context as Context, thingOf(type, plan), newClaims(type, plan));
+        await this.#refuseDomains(context as Context, type, plan);
         await this.#refuseUses(context as Context, thingOf(type, plan), plan);
         await this.#claim(context as Context, thingOf(type, plan), plan);
         return definition.create(context, plan);
@@ -90,7 +96,7 @@ export class Owners {
       update: async (given, plan, state) => {
         const [context, thing] = [given as Context, thingOf(type, plan)];
         await this.#refuseTakeOver(context, takenOver(type, plan, state));
-        await this.#refuseDomains(context, thing, newClaims(type, plan, state));
+        await this.#refuseDomains(context, type, plan, state);
         await this.#refuseUses(context, thing, plan);
         if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
@@ -178,9 +184,9 @@ export class Owners {
     const claims = newClaims(type, planned, prior);
     if (claims.length === 0) return;
     const taken = await askBriefly(context, thing.cluster, (client, call) =>
-      this.#foreignClaim(context, { thing, claims }, client, call),
+      this.#foreignClaim(context, { thing, claims, model: planned }, client, call),
     );
-    if (taken) throw takenDomain(thing, taken, this.stack);
+    if (taken) throw taken;
   }
 
   async #refuseUses(context: Context, thing: Thing, plan: Model): Promise<void> {
@@ -211,28 +217,39 @@ export class Owners {
     return undefined;
   }
 
-  async #refuseDomains(context: Context, thing: Thing, claims: readonly Claim[]): Promise<void> {
+  async #refuseDomains(
+    context: Context,
+    type: ThingType,
+    model: Model,
+    prior?: Model,
+  ): Promise<void> {
+    const [thing, claims] = [thingOf(type, model), newClaims(type, model, prior)];
     if (claims.length === 0) return;
     const ask = askPatiently(context, thing, declareWithinMs, "saved");
     // The answer that this apply has kept may be older than another stack's deploy.
     context.providerData.plan.in(thing.cluster).owners = undefined;
-    const taken = await ask((client) => this.#foreignClaim(context, { thing, claims }, client));
-    if (taken) throw takenDomain(thing, taken, this.stack);
+    const taken = await ask((client) =>
+      this.#foreignClaim(context, { thing, claims, model }, client),
+    );
+    if (taken) throw taken;
   }
 
-  /** The first of these domains that a service or a load balancer outside this stack has. */
+  /** The refusal for the first domain that another stack has, or whose paths it has not shared. */
   async #foreignClaim(
     context: Context,
-    { thing, claims }: { readonly thing: Thing; readonly claims: readonly Claim[] },
+    { thing, claims, model }: Claimant,
     client: CoveyClient,
     call?: CallOptions,
-  ): Promise<(Claim & { readonly owner: Owner | undefined }) | undefined> {
+  ): Promise<PluginError | undefined> {
     const all = (await client.domains(call).catch(ignoreRefusal)) ?? [];
-    for (const other of all.filter((one) => claims.some((claim) => clashes(claim, one)))) {
+    for (const { claim, other } of neighboursOf(claims, all)) {
       const holder = thingOf(thing, { cluster: thing.cluster, name: other.service });
       const owner = (await ownersIn(context, thing.cluster, client, call))[holder.key];
-      const isOwn = (owner && this.#isOwn(context, owner)) || (await this.#isInState(holder));
-      if (!isOwn) return { ...other, owner };
+      if ((owner && this.#isOwn(context, owner)) || (await this.#isInState(holder))) continue;
+      if (clashes(claim, other)) return takenDomain(thing, { ...other, owner }, this.stack);
+      const view = await holder.declared.find(client, holder.name);
+      if (view !== undefined && !consents(view, model, this.stack))
+        return pathNotShared(claim, other, askedName(model, this.stack));
     }
     return undefined;
   }
