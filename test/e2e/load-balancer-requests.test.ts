@@ -26,7 +26,8 @@ const rules = [
 ];
 const usual: Balancing = {
   name: "front",
-  cpus: 2,
+  // The default. Several threads may drop records (docs/reference/requests.md).
+  cpus: 0.5,
   address: "node",
   listeners: [{ port, mode: "http", service: "web", rules, balance: "roundrobin", sticky: false }],
   check: false,
