@@ -19,12 +19,14 @@ export function programsBelow(root: string): Map<string, Record<string, string>>
   return programs;
 }
 
-/** A script travels alone, so `. ./F.sh` and `"$(cat ./F.awk)"`, `.pl` or `.lua` become that file's text. */
+/** A script travels alone, so `. ./F.sh` and `"$(cat ./F.awk)"`, `.pl`, `.lua` or `.sh` become that file's text. */
 function whole(path: string): string {
   const included = (file: string): string => whole(join(dirname(path), file)).trimEnd();
   return withoutComments(path, readFileSync(path, "utf8"))
     .replace(/^ *\. (\.\.?\/\S+)$/gm, (_, file: string) => included(file))
-    .replace(/"\$\(cat (\.\/\S+\.(?:awk|pl|lua))\)"/g, (_, file: string) => quoted(included(file)));
+    .replace(/"\$\(cat (\.\/\S+\.(?:awk|pl|lua|sh))\)"/g, (_, file: string) =>
+      quoted(included(file)),
+    );
 }
 
 export const roots = ["agent/src", "provider/src"].map((root) => join(repository, root));

@@ -183,7 +183,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent("cli/power/ frameworks/maintenance/"),
-    tests: "reboot-shop reboot-ssh ceph-small",
+    tests: "reboot-shop reboot-ssh reboot-update ceph-small",
   },
   {
     sources: [

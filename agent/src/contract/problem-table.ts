@@ -156,6 +156,12 @@ const rows = {
       remedy: "Apply the remedy in the message. `covey doctor NODE` tests again at once.",
       page: "guides/network",
     },
+    "self-test-reboot": {
+      meaning:
+        "The server has installed updates, such as a kernel, that take effect only after a reboot. It is a warning.",
+      remedy: "Run `covey reboot NODE`, or `covey reboot --update` for all servers.",
+      page: "operations/maintenance",
+    },
     "self-test-logs": {
       meaning: "The cluster's log driver does not start, or some tasks run without it.",
       remedy:

@@ -121,7 +121,7 @@ it("lets `covey reboot` take each machine without harm to a member, and `covey s
   const [before, master] = [homes(), world.master()];
   const orders: string[] = [];
   const site = siteOf(cluster, orders);
-  await reboot(site, { nodes: [], ignored: [], again: false, deadlineMs: 60_000 });
+  await reboot(site, { nodes: [], ignored: [], again: false, update: false, deadlineMs: 60_000 });
   const others = world.names.filter((name) => name !== master);
   expect(orders).toEqual([...others, master].map((name) => `reboot ${name} with 0 tasks`));
   expect(system.stops.map(({ led, othersWereCurrent }) => !led && othersWereCurrent)).toEqual([
@@ -151,6 +151,7 @@ it.each<[string, Partial<ServiceSpec>]>([
     nodes: ["n2"],
     ignored: [],
     again: false,
+    update: false,
     deadlineMs: 1,
   });
   expect(orders).toEqual(["reboot n2 with 0 tasks"]);
@@ -175,6 +176,7 @@ it("lets `covey reboot` move a user before it stops the only member, without whi
     nodes: [node],
     ignored: [],
     again: false,
+    update: false,
     deadlineMs: 1,
   });
   expect(orders).toEqual([`reboot ${node} with 0 tasks`]);
@@ -183,7 +185,13 @@ it("lets `covey reboot` move a user before it stops the only member, without whi
 it("a reboot is one drain, one stop and one start in the audit log", async () => {
   await deploy(1);
   await cluster.pass(60_000);
-  await reboot(siteOf(cluster, []), { nodes: ["n4"], ignored: [], again: false, deadlineMs: 0 });
+  await reboot(siteOf(cluster, []), {
+    nodes: ["n4"],
+    ignored: [],
+    again: false,
+    update: false,
+    deadlineMs: 0,
+  });
   await cluster.pass(5000);
   const texts = world
     .masterControl()

@@ -39,6 +39,7 @@ export function siteOf(cluster: VolumeCluster, orders: string[]): Site {
       transfer: (to, call) => ask(() => master().transfer(to), call),
     },
     consulFaultOf: () => Promise.resolve(undefined),
+    selfTestOf: () => Promise.reject(new Error("a simulated machine has no self-test")),
     machineOf: (name): Machine => ({
       isBehindJump: false,
       isRebooted: () =>
@@ -46,6 +47,7 @@ export function siteOf(cluster: VolumeCluster, orders: string[]): Site {
           ? Promise.resolve(booting.has(name))
           : Promise.reject(new Error("off")),
       forgetReboot: () => Promise.resolve(void booting.delete(name)),
+      packages: () => Promise.reject(new Error("a simulated machine has no packages")),
       goDown: async (how) => {
         orders.push(`${how} ${name} with ${world.machine(name).running().length} tasks`);
         world.powerOff(name);

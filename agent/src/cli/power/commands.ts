@@ -27,10 +27,14 @@ export function registerPower(add: (name: string, text: string) => Command, worl
       "do not wait for this service, volume or node; repeatable",
       collected,
     )
+    .option(
+      "--update",
+      "upgrade each machine's packages while it is drained, and test it after its boot",
+    )
     .option("--again", "also reboot the machines that an unfinished run has rebooted")
     .action((nodes: string[], options: RebootOptions) => {
-      const { ignore: ignored = [], again = false, deadline } = options;
-      const wish = { nodes, ignored, again, deadlineMs: deadline * 1000 };
+      const { ignore: ignored = [], again = false, update = false, deadline } = options;
+      const wish = { nodes, ignored, again, update, deadlineMs: deadline * 1000 };
       return run(options, world, (site) => reboot(site, wish));
     });
   withOptions(

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Runs as root on a node's machine. Arguments: look, forget, reboot or poweroff, and the cluster's name.
+# Runs as root on a node's machine. Arguments: look, forget, reboot or poweroff, the cluster's name,
+# and the word "upgraded" if the run upgrades packages.
 #
 # The mark holds the boot that `covey reboot` has ended, until that command has finished all its
 # machines. So any laptop can see which machines are done. After 12 hours the run counts as given up.
@@ -21,14 +22,14 @@ case $1 in
       command -v "$program" >/dev/null || fail "the program '$program' is not installed"
     done
     [ -z "$(find "$mark" -mmin +720 2>/dev/null)" ] || rm -f "$mark"
-    if [ -s "$mark" ] && [ "$(cat "$mark")" != "$boot" ]; then echo rebooted; else echo due; fi
+    if grep -qs ".${3:-}" "$mark" && [ "$(head -n 1 "$mark")" != "$boot" ]; then echo rebooted; else echo due; fi
     ;;
   forget) rm -f "$mark" ;;
   reboot)
-    echo "$boot" >"$mark"
+    printf '%s\n' "$boot" "it was ${3:-only rebooted}" >"$mark"
     sync "$mark" || sync
     exec reboot </dev/null
     ;;
   poweroff) exec poweroff </dev/null ;;
-  *) fail "usage: machine.sh look|forget|reboot|poweroff CLUSTER" ;;
+  *) fail "usage: machine.sh look|forget|reboot|poweroff CLUSTER [upgraded]" ;;
 esac

@@ -13,16 +13,21 @@ describeWith("Linux", needsLinux, "the mark of a reboot", () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   it.each([
-    [11, "rebooted\n"],
-    [13, "due\n"],
-  ])("says after %i hours: %p", (hours, said) => {
+    [11, "only rebooted", "", "rebooted\n"],
+    [13, "only rebooted", "", "due\n"],
+    [1, "only rebooted", "upgraded", "due\n"],
+    [1, "upgraded", "upgraded", "rebooted\n"],
+    [1, "upgraded", "", "rebooted\n"],
+  ])("says %i hours after the machine was %s, to a run for %p: %p", (hours, was, wanted, said) => {
     for (const name of ["id", "reboot", "poweroff"])
       writeFileSync(join(folder, name), "#!/bin/sh\necho 0\n", { mode: 0o700 });
     const [mark, then] = [join(folder, "covey-reboot.demo"), Date.now() / 1000 - hours * 3600];
-    writeFileSync(mark, "an earlier boot");
+    writeFileSync(mark, `an earlier boot\nit was ${was}\n`);
     utimesSync(mark, then, then);
     const input = scripts.machine.replace("/var/lib", folder);
     const env = { PATH: `${folder}:${process.env["PATH"] ?? ""}` };
-    expect(execFileSync("sh", ["-s", "look", "demo"], { input, env }).toString()).toBe(said);
+    expect(execFileSync("sh", ["-s", "look", "demo", wanted], { input, env }).toString()).toBe(
+      said,
+    );
   });
 });

@@ -1,10 +1,11 @@
 import { serviceSpec } from "../../../test/samples/specs";
 import { sampleNode, sampleService, sampleTask } from "../../../test/samples/views";
 import { ApiError, type NodeView, type ProblemCode } from "../../contract/index";
+import { shutdownLeaseMs } from "../../contract/maintenance";
 import { drainWaits, machineFaults } from "./decide";
 import { reboot, type RebootWish } from "./reboot";
 import { shutdown } from "./shutdown";
-import type { Machine, Site } from "./site";
+import type { Machine, PackageStep, Site, StepState } from "./site";
 
 const names = ["n1", "n2", "n3"];
 const db = sampleService(serviceSpec("db", { mayStop: { command: ["may"], timeoutMs: 1000 } }));
@@ -36,6 +37,11 @@ class Room {
   callsLeft = Infinity;
   nowMs = 0;
   stopped: readonly string[] = [];
+  leasedAtMs = 0;
+  /** Steps that fail, such as `install n2` or `test n2`. */
+  broken: string[] = [];
+  /** A step with packages takes longer than a lease. */
+  readonly stepsEndAtMs = new Map<string, number>();
 
   host(name: string): Host {
     return this.hosts.get(name)!;
@@ -67,6 +73,12 @@ class Room {
     return {
       cluster: this.cluster(),
       consulFaultOf: () => this.call(() => undefined),
+      selfTestOf: (name) =>
+        this.call(() => {
+          const status = this.broken.includes(`test ${name}`) ? "error" : "ok";
+          if (status === "ok") this.deeds.push(`test ${name}`);
+          return [{ check: "start", status, message: "no runtime" }];
+        }),
       machineOf: (name) => this.machine(name),
       confirm: () => Promise.resolve(),
       tell: () => undefined,
@@ -94,7 +106,8 @@ class Room {
           lagging().map((node) => ({ service: "db", node, check: "c", message: "lags" })),
         ),
       shutdown: () => this.call(() => ({ nodes: this.stopped, stopping: [] })),
-      putShutdown: ({ nodes }) => this.call(() => void (this.stopped = nodes)),
+      putShutdown: ({ nodes }) =>
+        this.call(() => void Object.assign(this, { stopped: nodes, leasedAtMs: this.nowMs })),
       cancelShutdown: () => this.call(() => void (this.stopped = [])),
       drain: (name) => this.call(() => this.change(name, { draining: true, untilRestart: true })),
       undrain: (name) => this.call(() => this.undrain(name)),
@@ -122,6 +135,7 @@ class Room {
         reached(() => {
           delete host.mark;
         }),
+      packages: (step) => reached(() => this.packages(step, name)),
       goDown: (how) =>
         reached(() => {
           this.deeds.push(`${how} ${name}`);
@@ -133,6 +147,18 @@ class Room {
     };
   }
 
+  private packages(step: PackageStep, name: string): StepState {
+    const deed = `${step} ${name}`;
+    const isLeased = this.stopped.includes(name) && this.nowMs < this.leasedAtMs + shutdownLeaseMs;
+    if (step === "install" && (this.host(name).hasMember || !isLeased)) this.harmed.push(deed);
+    if (this.broken.includes(deed)) return { failure: "E: broken" };
+    const endMs = this.stepsEndAtMs.get(deed) ?? this.nowMs + 2 * shutdownLeaseMs;
+    this.stepsEndAtMs.set(deed, endMs);
+    if (this.nowMs < endMs) return "running";
+    this.deeds.push(deed);
+    return "done";
+  }
+
   private call<T>(answer: () => T): Promise<T> {
     return soon(() => {
       if (this.callsLeft-- <= 0) throw new Error("the laptop is dead");
@@ -141,7 +167,7 @@ class Room {
   }
 }
 
-const all: RebootWish = { nodes: [], ignored: [], again: false, deadlineMs: 60_000 };
+const all: RebootWish = { nodes: [], ignored: [], again: false, update: false, deadlineMs: 60_000 };
 const inTurn = ["reboot n2", "reboot n3", "transfer", "reboot n1"];
 let room: Room;
 
@@ -238,6 +264,49 @@ describe("reboot", () => {
     const services = [{ ...sampleService(serviceSpec("db")), ...change }];
     const drain = { node: "n1", leaving: "instances", ignored: [], isOverdue: true } as const;
     expect(drainWaits({ tasks: [sampleTask("a", "db")], services }, drain)).toHaveLength(waits);
+  });
+});
+
+describe("reboot --update", () => {
+  const update = () => reboot(room.site({ maxWaitMs: 900_000 }), { ...all, update: true });
+  const steps = ["download", "install", "reboot", "test"];
+  const stepsOf = (name: string) => steps.map((step) => `${step} ${name}`);
+  const deeds = () => room.deeds.filter((one) => one !== "transfer");
+
+  it("installs only while the tasks are stopped, and tests each machine before the next", async () => {
+    await update();
+    expect([deeds(), room.harmed]).toEqual([["n2", "n3", "n1"].flatMap(stepsOf), []]);
+  });
+
+  it.each([
+    ["download", /could not download its packages: E: broken\nn2 was not drained/],
+    ["install", /could not install its packages: E: broken\nn2 was not rebooted, and takes tasks/],
+    ["test", /start: no runtime\nNo further machine was touched.*covey doctor n2/],
+  ])(
+    "stops at a failed %s as often as it is run, and goes on after a repair",
+    async (step, said) => {
+      room.broken = [`${step} n2`];
+      await expect(update()).rejects.toThrow(said);
+      expect(deeds()).toEqual(stepsOf("n2").slice(0, steps.indexOf(step)));
+      expect(room.host("n2").view.draining).toBe(false);
+      room.pass(30_000);
+      await expect(update()).rejects.toThrow(said);
+      expect(deeds().filter((one) => !one.endsWith("n2"))).toEqual([]);
+      room.broken = [];
+      room.pass(30_000);
+      await update();
+      expect([deeds().slice(-9), room.harmed]).toEqual([
+        ["test n2", ...stepsOf("n3"), ...stepsOf("n1")],
+        [],
+      ]);
+    },
+  );
+
+  it("takes a self-test without a container for no proof", async () => {
+    const selfTestOf = () =>
+      Promise.resolve([{ check: "agent", status: "ok", message: "" } as const]);
+    const site = room.site({ maxWaitMs: 900_000, selfTestOf });
+    await expect(reboot(site, { ...all, update: true })).rejects.toThrow("not started a container");
   });
 });
 

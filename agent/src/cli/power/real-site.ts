@@ -4,6 +4,7 @@ import { withSettings } from "../../client/index";
 import { type SshServer } from "../../contract/index";
 import { confirm } from "../confirm";
 import { clientOf, type ConnectionOptions, connections, lastingReach } from "../connection";
+import { checkNode } from "../doctor/nodes";
 import { findCluster } from "../find-cluster";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
@@ -12,6 +13,7 @@ import { SshMachine } from "./ssh-machine";
 
 export interface SiteOptions extends ConnectionOptions {
   readonly yes?: boolean;
+  readonly update?: true;
   readonly maxWait: number;
 }
 
@@ -38,6 +40,11 @@ export async function withSite(
       if (api === undefined) return "the mesh does not know it";
       const agent = clientOf({ ...reach, endpoints: [api] });
       return (await agent.status().finally(() => agent.close())).consul;
+    },
+    selfTestOf: async (node) => {
+      const member = (await client.members()).find(({ name }) => name === node);
+      if (!member) throw new Error("the mesh does not know it");
+      return checkNode(member, reach);
     },
     confirm: async (question) => {
       if (options.yes !== true) await confirm(world, question, "nothing was changed");
@@ -88,6 +95,10 @@ function machinesOf(
     if (twin !== undefined) return `its machine also runs node '${twin}'`;
     // COVEY_SSH names hosts for tunnels, which need not be nodes.
     const [server = known] = withSettings([known], { ...terminal.env, COVEY_SSH: "" });
-    return new SshMachine(cluster, server, connections.to(server));
+    return new SshMachine(
+      { cluster, upgrades: options.update === true },
+      server,
+      connections.to(server),
+    );
   };
 }

@@ -15,6 +15,7 @@ import {
   waitUntil,
   withoutIgnored,
 } from "./site";
+import { awaitSelfTest, download, install } from "./update";
 
 export interface RebootWish {
   /** Empty: all. */
@@ -22,6 +23,8 @@ export interface RebootWish {
   readonly ignored: readonly string[];
   /** Also the machines that an unfinished run has rebooted. */
   readonly again: boolean;
+  /** Each machine upgrades its packages before its reboot, and tests itself afterwards. */
+  readonly update: boolean;
   /** How long runs of jobs and tasks of frameworks may go on. */
   readonly deadlineMs: number;
 }
@@ -63,14 +66,8 @@ class Reboot {
   }
 
   async run(targets: readonly Target[]): Promise<void> {
-    const { site, wish } = this;
-    const done = wish.again ? [] : targets.filter(({ wasRebooted }) => wasRebooted);
-    let due = targets.filter((one) => !done.includes(one));
-    if (done.length > 0)
-      site.tell(`an unfinished run has rebooted ${namesOf(done)}; --again reboots them too`);
-    else await this.refuseUnlessWhole(due);
-    if (due.length > 0) await site.confirm(`Reboot ${namesOf(due)}, one at a time?`);
-    for (const { machine } of wish.again ? targets : []) await machine.forgetReboot();
+    const { site } = this;
+    let due = await this.begin(targets);
     const rebooted: Target[] = [];
     for (;;) {
       const node = await this.whole(due);
@@ -81,6 +78,7 @@ class Reboot {
         await this.take(node, target);
         rebooted.push(target);
       }
+      await this.test(target);
       due = due.filter((one) => one !== target);
     }
     if (due.length > 0) throw new Error(`${namesOf(due)} left the cluster. ${toContinue}`);
@@ -90,6 +88,27 @@ class Reboot {
         ? `rebooted ${namesOf(rebooted)}`
         : `this run has rebooted no machine, and has ended the unfinished one. To reboot now, run 'covey reboot ${targets.map(({ name }) => name).join(" ")}'`,
     );
+  }
+
+  /** Resolves to the machines that are due, once the user has agreed. */
+  private async begin(targets: readonly Target[]): Promise<Target[]> {
+    const { site, wish } = this;
+    const done = wish.again ? [] : targets.filter(({ wasRebooted }) => wasRebooted);
+    const due = targets.filter((one) => !done.includes(one));
+    if (done.length > 0)
+      site.tell(`an unfinished run has rebooted ${namesOf(done)}; --again reboots them too`);
+    else await this.refuseUnlessWhole(due);
+    const deed = wish.update ? "Upgrade and reboot" : "Reboot";
+    if (due.length > 0) await site.confirm(`${deed} ${namesOf(due)}, one at a time?`);
+    for (const { machine } of wish.again ? targets : []) await machine.forgetReboot();
+    // The unfinished run may have ended before its test, or because of it.
+    for (const target of done) await this.test(target);
+    return due;
+  }
+
+  private async test({ name }: Target): Promise<void> {
+    const { update, ignored } = this.wish;
+    if (update && !ignored.includes(name)) await awaitSelfTest(this.site, name);
   }
 
   private async refuseUnlessWhole(due: readonly Target[]): Promise<void> {
@@ -149,12 +168,19 @@ class Reboot {
     return (await Promise.all(faults)).flat();
   }
 
-  private async take(node: NodeView, { name, machine }: Target): Promise<void> {
-    const { site } = this;
+  private async take(node: NodeView, target: Target): Promise<void> {
+    const { site, wish } = this;
+    const { name, machine } = target;
+    if (wish.update) {
+      await download(site, target).catch(rethrowWith(`${name} was not drained. ${toContinue}`));
+      // The download may have taken long.
+      await this.whole([target]);
+    }
     try {
       site.tell(`${name}: draining`);
       await this.drain(node);
       await stopTasks(site, [name], "reboot");
+      if (wish.update) await install(site, target);
       await site.pause(0);
       site.tell(`${name}: rebooting`);
       await machine.goDown("reboot");

@@ -1,14 +1,23 @@
 /** The cluster and the machines as `covey reboot` and `covey shutdown` use them, and their common steps. */
 import { type ApiClient, ApiError, errorMessage, type NodeView } from "../../contract/index";
 import { shutdownLeaseMs } from "../../contract/maintenance";
+import type { CheckResult } from "../../model/node/self-test";
+
+export type PackageStep = "download" | "install";
+export type StepState = "running" | "done" | { readonly failure: string };
 
 /** A node's machine. Each method throws if it is not reached, or if its user may not reboot it. */
 export interface Machine {
   readonly isBehindJump: boolean;
-  /** Whether it has booted anew since the last `goDown("reboot")` that is not forgotten. */
+  /**
+   * Whether it has booted anew since the last `goDown("reboot")` that is not forgotten. With
+   * `--update`, only a reboot after an upgrade counts.
+   */
   isRebooted(): Promise<boolean>;
   forgetReboot(): Promise<void>;
   goDown(how: "reboot" | "poweroff"): Promise<void>;
+  /** The first call begins the step, which goes on by itself. */
+  packages(step: PackageStep): Promise<StepState>;
 }
 
 type Reads = "nodes" | "services" | "tasks" | "volumes" | "problems" | "objections" | "shutdown";
@@ -18,6 +27,8 @@ export interface Site {
   readonly cluster: Pick<ApiClient, Reads | Orders>;
   /** Why the agent's Consul is not ready. undefined: it is. Throws if the agent does not answer. */
   consulFaultOf(node: string): Promise<string | undefined>;
+  /** Lets the node test itself, as `covey doctor` does. */
+  selfTestOf(node: string): Promise<readonly CheckResult[]>;
   /** The node's machine, or why it cannot be reached. */
   machineOf(node: string): Machine | string;
   /** Throws unless the user agrees. */
@@ -76,7 +87,10 @@ export function presentNodes(nodes: readonly NodeView[]): NodeView[] {
   return nodes.filter(({ gone, status }) => !gone && status !== "left");
 }
 
-/** Repeats `look` until it names nothing. An error counts as one more reason to wait. */
+/** An error that waiting does not mend. */
+export class Failure extends Error {}
+
+/** Repeats `look` until it names nothing. An error counts as one more reason to wait, unless it is a `Failure`. */
 export async function waitUntil(
   site: Site,
   what: string,
@@ -87,7 +101,10 @@ export async function waitUntil(
   let told = "";
   for (let round = 0; ; round++) {
     if (round > 0) await site.pause(everyMs);
-    const reasons = await look().catch((error: unknown) => [errorMessage(error)]);
+    const reasons = await look().catch((error: unknown) => {
+      if (error instanceof Failure) throw error;
+      return [errorMessage(error)];
+    });
     const [first] = reasons;
     if (first === undefined) return;
     const waitedMs = site.nowMs() - fromMs;
@@ -99,6 +116,19 @@ export async function waitUntil(
   }
 }
 
+/** The master keeps the nodes' tasks stopped for as long as this lease is renewed. */
+export function leaseOn(site: Site, nodes: readonly string[], reason?: "reboot") {
+  let renewedMs = -Infinity;
+  const renew = async (): Promise<void> => {
+    await site.cluster.putShutdown({ nodes, reason }, site.patiently());
+    renewedMs = site.nowMs();
+  };
+  const renewIfDue = async (): Promise<void> => {
+    if (site.nowMs() - renewedMs >= shutdownLeaseMs / 4) await renew();
+  };
+  return { renew, renewIfDue };
+}
+
 /** Lets the master stop the nodes' tasks in order. They stay stopped for a whole lease afterwards. */
 export async function stopTasks(
   site: Site,
@@ -106,14 +136,11 @@ export async function stopTasks(
   reason?: "reboot",
 ): Promise<void> {
   const { cluster } = site;
-  let [renewedMs, told] = [-Infinity, ""];
-  const renew = async (): Promise<void> => {
-    await cluster.putShutdown({ nodes, reason }, site.patiently());
-    renewedMs = site.nowMs();
-  };
+  const { renew, renewIfDue } = leaseOn(site, nodes, reason);
+  let told = "";
   await renew();
   await waitUntil(site, "the tasks to stop", async () => {
-    if (site.nowMs() - renewedMs >= shutdownLeaseMs / 4) await renew();
+    await renewIfDue();
     const view = await cluster.shutdown();
     const missing = nodes.filter((node) => !view.nodes.includes(node));
     if (missing.length > 0) return [`the master does not stop the tasks of ${missing.join(", ")}`];

@@ -23,6 +23,7 @@ export type NodeCheck =
   | "consul"
   | "store"
   | "logs"
+  | "reboot"
   | "encryption"
   | "network";
 

@@ -1,5 +1,6 @@
 /** Joins the self-test's core with Docker, `nft` and the APIs of other agents. */
 import { createHash } from "node:crypto";
+import { uptime } from "node:os";
 import { resolve as absolute } from "node:path";
 import { consulPeerPorts } from "../../adapters/consul/process/managed-consul";
 import type { DockerOptions } from "../../adapters/docker/docker";
@@ -7,6 +8,7 @@ import { nftTable } from "../../adapters/firewall/nftables";
 import { connect, hearGreeting, resolve } from "../../adapters/self-test/attempts";
 import { DockerSettings, type Networks } from "../../adapters/self-test/docker-settings";
 import * as host from "../../adapters/self-test/machine";
+import { pendingReboot } from "../../adapters/self-test/pending-reboot";
 import { RuleLister } from "../../adapters/self-test/rule-lister";
 import { TestContainer, testLink } from "../../adapters/self-test/test-container";
 import { systemClock as clock } from "../../adapters/system/clock";
@@ -18,7 +20,7 @@ import type { Route } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { MemberRecord } from "../../model/mesh/member";
 import { selfTestAddressOf } from "../../model/node/cluster-network";
-import type { CallBackView, SelfTestView } from "../../model/node/self-test";
+import type { CallBackView, NodeCheckResult, SelfTestView } from "../../model/node/self-test";
 import { selfTestName, selfTestTarget } from "../../model/node/self-test";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Encryption } from "../../node/encryption/encryption";
@@ -109,6 +111,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       others: () => [
         ...(encryption?.checks() ?? []),
         ...networkTest.obstacles(),
+        ...rebootChecks(config),
         ...(managed?.mismatch
           ? [{ check: "consul", status: "warning", message: managed.mismatch } as const]
           : []),
@@ -231,4 +234,12 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       },
     };
   }
+}
+
+/** The reboots of a laptop are its owner's business. */
+function rebootChecks({ isServer, node }: PlacedConfig): NodeCheckResult[] {
+  const reason = isServer ? pendingReboot(clock.wallMs() - uptime() * 1000) : undefined;
+  if (reason === undefined) return [];
+  const message = `the machine needs a reboot (${reason}): run 'covey reboot ${node}'`;
+  return [{ check: "reboot", status: "warning", message }];
 }
