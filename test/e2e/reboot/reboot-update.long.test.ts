@@ -34,6 +34,7 @@ describeWith("a lab", missingForLab, "three hosts with packages to upgrade", () 
     for (const host of lab.hosts)
       expect(await host.exec(["sh", "-c", publishing, "sh", `${version}`, last])).toMatchObject({
         code: 0,
+        stderr: "",
       });
   }
 

@@ -8,7 +8,7 @@ echo "$(date -u +%Y-%m-%dT%H:%M:%SZ) $1"
 
 # A new kernel is a new package.
 upgrade_by_apt() {
-  apt-get -q upgrade --yes --with-new-pkgs -o DPkg::Lock::Timeout=600 -o Acquire::Retries=3 \
+  apt-get -q upgrade --yes --with-new-pkgs -o DPkg::Lock::Timeout=600 -o Acquire::Retries=3 -o Dpkg::Use-Pty=0 \
     -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 }
 
