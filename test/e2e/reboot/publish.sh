@@ -3,6 +3,8 @@
 # lab-tool there. Arguments: the version, and a line for the end of the package's installation.
 # The package notes how many tasks ran at that moment. From version 2 on it needs a new package, as a kernel does.
 set -eu
+# The variable names a folder of the machine that runs the test.
+unset TMPDIR
 mirror=/srv/mirror
 
 build() {
