@@ -249,6 +249,10 @@ export const subjects: readonly Subject[] = [
     tests: "no-flags",
   },
   {
+    sources: [...agent("frameworks/what-if/ frameworks/volumes/"), "test/e2e/what-if/"],
+    tests: "what-if",
+  },
+  {
     sources: agent("node/shortage/ adapters/docker/tasks/ model/task/usual-limits.ts"),
     tests: "shortage",
   },

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { TutorialReader } from "../tutorial-reader";
 import { domains } from "./project";
 
-const password = "a-password-of-this-test";
+export const password = "a-password-of-this-test";
 const transferSeconds = 20;
 /** The sockets on the way hold some megabytes, so a download must be much larger to keep its instance busy. */
 const downloadBytes = 40_000_000;

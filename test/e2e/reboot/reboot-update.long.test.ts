@@ -13,7 +13,7 @@ jest.setTimeout(1_200_000);
 
 const publishing = readFileSync(join(__dirname, "publish.sh"), "utf8");
 const patience = { deadlineMs: 180_000, everyMs: 2000 };
-const breakDocker = `echo '{"default-runtime":"gone","runtimes":{"gone":{"path":"/bin/false"}}}' >/etc/docker/daemon.json`;
+const brokenRuntime = "/usr/local/sbin/runc";
 
 describeWith("a lab", missingForLab, "three hosts with packages to upgrade", () => {
   const place = new LabCluster();
@@ -91,17 +91,14 @@ describeWith("a lab", missingForLab, "three hosts with packages to upgrade", () 
 
   it("touches no second machine after an upgrade has broken Docker", async () => {
     await onAll("touch /srv/mended");
-    await publish(3, `mkdir -p /etc/docker; [ -e /srv/spared ] || ${breakDocker}`);
+    await publish(3, `[ -e /srv/spared ] || ln -s /bin/false ${brokenRuntime}`);
     const { code, stderr } = await update(120);
     expect([code, stderr]).toEqual([1, expect.stringMatching(/self-test.*No further machine/s)]);
     expect([await versions(), power.orders]).toEqual([["3", "1", "1"], [`${hosts[0]} reboot`]]);
   });
 
   it("goes on after the repair, installs beside no task, and keeps edited files", async () => {
-    await onAll("touch /srv/spared; rm -f /etc/docker/daemon.json");
-    const broken = lab.host(hosts[0]!);
-    await broken.stopEngine();
-    await broken.startEngine();
+    await onAll(`touch /srv/spared; rm -f ${brokenRuntime}`);
     expect(await update()).toMatchObject({ code: 0, stderr: "" });
     expect(power.orders.toSorted()).toEqual(["h1 reboot", "h2 reboot", "h3 reboot"]);
     expect(await versions()).toEqual(["3", "3", "3"]);
