@@ -9,6 +9,7 @@ import type {
   VolumeOrder,
 } from "../model/volume/order";
 import type { Shortage } from "../model/volume/shortage";
+import type { Changes, RoundAnswer, RoundRequest } from "../model/volume/standby";
 import type { VolumeForm } from "../model/volume/volume";
 import type { Mount } from "./containers";
 
@@ -26,12 +27,21 @@ export interface ImportCalls {
 /** Asks a task on this node. Rejects if the node does not answer, or cannot ask the task. */
 export type AskMember = (node: string, question: MemberQuestion) => Promise<MemberAnswer>;
 
+/** A standby copy's node asks the node of its source. Rejects with that node's reason. */
+export type AskSource = (node: string, request: RoundRequest) => Promise<RoundAnswer>;
+
+/** A driver refuses work that would fill the node's disk. */
+export class NoRoom extends Error {}
+
 /**
  * Makes, mounts and copies the data of volumes on one node. Every call may be repeated, has a
  * deadline, and rejects with an Error that names the cause.
  */
 export interface VolumeDriver extends CopyDriver {
   readonly shared: SharedStorages;
+  readonly standby: StandbyDriver;
+  /** The folder on the node that has a folder for each copy. */
+  readonly root: string;
   /** The records of all copies on this node. */
   list(): Promise<LocalCopy[]>;
   /** The record is durable when this resolves. */
@@ -41,6 +51,43 @@ export interface VolumeDriver extends CopyDriver {
   make(id: string, order: MakeOrder, signal?: AbortSignal): Promise<VolumeForm>;
   /** Removes the record, and the data and snapshots that lie on the node. */
   remove(id: string): Promise<void>;
+}
+
+/** Both ends of a standby copy's rounds. A source gets `scan` once or more, `cut`, and `endRound`. */
+export interface StandbyDriver {
+  /** Why this node can be neither end. undefined: it can. */
+  lack(): Promise<string | undefined>;
+  /** Whether the disk is too full for standby copies. */
+  isCramped(): Promise<boolean>;
+  /** Finds the changes since the round's last scan, or since the round `base`, while tasks write. */
+  scan(copy: LocalCopy, round: string, base: string | undefined): Promise<Changes>;
+  /** Sets the remaining changes aside, of all copies at one moment. `still` is as for a snapshot. */
+  cut(
+    copies: readonly LocalCopy[],
+    round: string,
+    still: (work: () => Promise<void>) => Promise<void>,
+  ): Promise<Changes[]>;
+  endRound(copy: LocalCopy, round: string): Promise<void>;
+  /** Begins a round on the standby copy. `isFirst`: it holds no state, so the round writes its data. */
+  prepare(copy: LocalCopy, isFirst: boolean): Promise<void>;
+  /** Fetches the changes of the source's last step. After the cut, they are complete and durable. */
+  fetch(
+    copy: LocalCopy,
+    from: DataSource,
+    step: {
+      readonly round: string;
+      readonly isCut: boolean;
+      readonly isFirst: boolean;
+      readonly kiB: number;
+      readonly signal: AbortSignal;
+    },
+  ): Promise<void>;
+  /** Puts the fetched changes into the data, durably. */
+  apply(copy: LocalCopy): Promise<void>;
+  /** Removes the fetched changes. */
+  clear(copy: LocalCopy): Promise<void>;
+  /** Compares the copy with a source that stands still, as the last pass of `pull` does. */
+  isEqual(copy: LocalCopy, from: DataSource, signal: AbortSignal): Promise<boolean>;
 }
 
 /** The storages that all nodes reach. Each has a service on the node, by whose name it is known. */

@@ -46,7 +46,7 @@ beforeAll(async () => {
   const refuse = () => Promise.reject(new Error("it only sends data"));
   const served = serve(
     volumeService,
-    { Order: refuse, Ask: refuse },
+    { Order: refuse, Ask: refuse, Round: refuse },
     {
       async Read(request, peer) {
         for (const { copy } of made)

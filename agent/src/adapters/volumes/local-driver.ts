@@ -15,6 +15,7 @@ import type { Shortage } from "../../model/volume/shortage";
 import type { VolumeForm } from "../../model/volume/volume";
 import type { StorageServices } from "../../ports/storage-services";
 import type { VolumeDriver } from "../../ports/volumes";
+import { LocalStandbyDriver } from "./changes/standby-driver";
 import { forms, giveTo, removeSubvolumes, unmount } from "./forms";
 import { removeTree, succeeds } from "./program";
 import { countMiB, needRoom, needRoomFor, shortageOf } from "./room";
@@ -45,12 +46,20 @@ interface Options {
 
 /** Volumes on the node's own disk: directories, image files and btrfs subvolumes. */
 export class LocalDriver implements VolumeDriver {
+  readonly root: string;
   readonly shared: SharedDriver;
+  readonly standby: LocalStandbyDriver;
   private readonly turns = new Map<string, Semaphore>();
   private readonly counted = new Map<string, { atMs: number; usedMiB?: number | undefined }>();
 
   constructor(private readonly options: Options) {
+    this.root = options.root;
     this.shared = new SharedDriver({ ...options, folderOf: (id) => this.folderOf(id) });
+    this.standby = new LocalStandbyDriver({
+      ...options,
+      folderOf: (id) => this.folderOf(id),
+      dataOf: (copy) => this.pathOf(copy),
+    });
   }
 
   async list(): Promise<LocalCopy[]> {
@@ -167,7 +176,9 @@ export class LocalDriver implements VolumeDriver {
   }
 
   /** The other end of `pull`. */
-  async send(copy: LocalCopy, { snapshot, question }: Request, peer: Duplex): Promise<void> {
+  async send(copy: LocalCopy, request: Request, peer: Duplex): Promise<void> {
+    const { snapshot, question, round } = request;
+    if (round !== undefined) return this.standby.send(copy, request, peer);
     const folder = await (copy.storage === undefined
       ? this.pathOf(copy, snapshot)
       : this.shared.mount(copy, snapshot));
@@ -189,6 +200,8 @@ export class LocalDriver implements VolumeDriver {
   private async clear(folder: string): Promise<void> {
     if (!(await succeeds(stat(folder)))) return;
     await unmount(folder);
+    // A round of a standby copy keeps its snapshot three levels down.
+    await removeSubvolumes(join(folder, "rounds"), 2);
     await removeSubvolumes(folder);
     await removeTree(folder);
   }

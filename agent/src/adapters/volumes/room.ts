@@ -1,6 +1,7 @@
 /** How much of a disk a folder takes, and how much is left. */
 import { statfs } from "node:fs/promises";
 import type { Shortage } from "../../model/volume/shortage";
+import { NoRoom } from "../../ports/volumes";
 import { longMs, run } from "./program";
 
 export const mebibyte = 1024 * 1024;
@@ -27,9 +28,15 @@ async function count(folder: string, unit: string): Promise<number> {
 export async function needRoom(folder: string, neededMiB: number): Promise<void> {
   const { bavail, bsize } = await statfs(folder);
   if (neededMiB > (0.95 * bavail * bsize) / mebibyte)
-    throw new Error(
+    throw new NoRoom(
       `its disk has no room for ${neededMiB} MiB more: free some, or use another node`,
     );
+}
+
+/** Whether the disk has less than a tenth left, and less than 10 GiB. */
+export async function isCramped(folder: string): Promise<boolean> {
+  const { bavail, blocks, bsize } = await statfs(folder);
+  return bavail < blocks / 10 && bavail * bsize < 10 * 1024 * mebibyte;
 }
 
 /** Rejects unless the folder can hold the source. `isImage`: it has a file system to itself. */

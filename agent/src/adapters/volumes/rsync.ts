@@ -1,17 +1,14 @@
 /** Copies files with owners, permissions, links and attributes, on one node and between two. */
-import { writeFile } from "node:fs/promises";
+import { stat, writeFile } from "node:fs/promises";
 import type { Duplex } from "node:stream";
+import type { Words } from "../system/run-program";
 import { longMs, run } from "./program";
 
+const exact = ["rsync", "-aHAXS", "--numeric-ids"] as const;
 /** `--inplace` writes only changed blocks, and needs no room for a second copy of a file. */
-const rsync = [
-  "rsync",
-  "-aHAXS",
-  "--numeric-ids",
-  "--delete-before",
-  "--inplace",
-  "--modify-window=-1",
-] as const;
+const rsync = [...exact, "--delete-before", "--inplace", "--modify-window=-1"] as const;
+/** For files that are known to have changed. Each is written anew, whatever its size and time. */
+const rsyncKnown = [...exact, "--ignore-times", "--force"] as const;
 /** Files that a running task removes or shortens during the first pass. */
 const changedMeanwhile = [23, 24];
 /** Each changed file is emptied and written anew. Only then does every rsync get holes right. */
@@ -57,44 +54,85 @@ export async function send(folder: string, configFile: string, peer: Duplex): Pr
   peer.end();
 }
 
+interface Target {
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  dial(): Duplex;
+}
+
 /** Fills a folder from `send` at the other end of the stream. */
-export async function receive(
-  target: { readonly folder: string; readonly signal: AbortSignal; dial(): Duplex },
-  pass: keyof typeof passes,
+export async function receive(target: Target, pass: keyof typeof passes): Promise<void> {
+  const { options, fine } = passes[pass];
+  await unlinkShared(target.folder);
+  await receiveBy([...rsync, ...options], target, { fine });
+  await flush(target.folder);
+}
+
+/**
+ * Adds the listed files to the folder, or all that `send` has. Blocks that a file of the same name in
+ * `basis` has too are not sent. A running task may remove a listed file meanwhile.
+ */
+export function receiveChanges(
+  target: Target,
+  { list, basis }: Record<"list" | "basis", string | undefined>,
+): Promise<void> {
+  const options = [
+    ...(list === undefined ? [] : ["--from0", `--files-from=${list}`]),
+    ...(basis === undefined ? [] : [`--copy-dest=${basis}`]),
+  ];
+  // Otherwise rsync 3.2.5 and later hold each file against the whole list, which takes hours.
+  const env = { LC_ALL: "C", RSYNC_OLD_ARGS: "1" };
+  const fine = list === undefined ? [] : changedMeanwhile;
+  return receiveBy([...rsyncKnown, ...options], target, { fine, env });
+}
+
+async function receiveBy(
+  command: Words,
+  target: Target,
+  options: { readonly fine: readonly number[]; readonly env?: NodeJS.ProcessEnv },
 ): Promise<void> {
   const { folder, signal } = target;
-  const { options, fine } = passes[pass];
-  await unlinkShared(folder);
   const peer = target.dial();
   let broken: Error | undefined;
   // The stream may fail before rsync has started.
   peer.on("error", (error) => (broken ??= error));
-  await run(
-    [...rsync, ...options, "--blocking-io", "-e", toDescriptor, "peer::data/", `${folder}/`],
-    {
-      deadlineMs: longMs,
-      signal,
-      fine,
-      talk: {
-        stdio: ["ignore", "ignore", "pipe", "pipe"],
-        connect: (child) => {
-          const own = child.stdio[3] as Duplex;
-          peer.on("error", () => own.destroy());
-          if (broken) own.destroy();
-          own
-            .on("error", () => undefined)
-            .pipe(peer)
-            .pipe(own);
-          child.on("exit", () => own.destroy());
-        },
+  await run([...command, "--blocking-io", "-e", toDescriptor, "peer::data/", `${folder}/`], {
+    deadlineMs: longMs,
+    signal,
+    ...options,
+    talk: {
+      stdio: ["ignore", "ignore", "pipe", "pipe"],
+      connect: (child) => {
+        const own = child.stdio[3] as Duplex;
+        peer.on("error", () => own.destroy());
+        if (broken) own.destroy();
+        own
+          .on("error", () => undefined)
+          .pipe(peer)
+          .pipe(own);
+        child.on("exit", () => own.destroy());
       },
     },
-  )
+  })
     .catch((error: unknown) => {
       throw broken ?? error;
     })
     .finally(() => peer.destroy());
-  await flush(folder);
+}
+
+/** Copies the listed entries with the folders above them. With an empty list, that is the root alone. */
+export async function copyListed(from: string, to: string, list: string, signal?: AbortSignal) {
+  const which = (await stat(list)).size > 0 ? ["--from0", `--files-from=${list}`] : ["--exclude=*"];
+  await run([...rsyncKnown, ...which, `${from}/`, to], {
+    deadlineMs: longMs,
+    ...(signal && { signal }),
+  });
+}
+
+/** Puts the files of one folder into another. `isWhole`: all other files there are deleted. */
+export async function copyOver(from: string, to: string, isWhole: boolean): Promise<void> {
+  const options = isWhole ? ["--delete-before"] : [];
+  await run([...rsyncKnown, ...options, `${from}/`, to], { deadlineMs: longMs });
 }
 
 /** Copies a folder of this node. `copyAgain` will take files with a time after `sinceMs` in any case. */

@@ -16,10 +16,10 @@ import { copyAgain, copyFirst, flush, receive, send } from "./rsync";
 const stillMs = 300_000;
 
 /** The target's question to the source. undefined: it asks rsync's daemon for the files. */
-export type Question = "usage" | "listing" | undefined;
+export type Question = "usage" | "listing" | "lists" | undefined;
 
-/** A target's request to the node of its source. */
-export type Request = DataSource & { readonly question?: Question };
+/** A target's request to the node of its source. With `round`, it concerns a standby copy's round. */
+export type Request = DataSource & { readonly question?: Question; readonly round?: string };
 
 interface Target {
   readonly folder: string;
@@ -34,12 +34,19 @@ export async function answer(
   peer: Duplex,
 ): Promise<void> {
   if (question === undefined) return send(folder, configFile, peer);
+  const usage = question === "usage" ? [await measure(folder)] : undefined;
+  await sendLines(peer, (signal) => usage ?? new Tree(folder).list(signal));
+}
+
+/** The signal aborts when the peer has closed the stream. */
+export function sendLines(
+  peer: Duplex,
+  values: (signal: AbortSignal) => AsyncIterable<object> | Iterable<object>,
+): Promise<void> {
   const closed = new AbortController();
   peer.on("close", () => closed.abort());
   if (peer.destroyed) closed.abort();
-  const values =
-    question === "usage" ? [await measure(folder)] : new Tree(folder).list(closed.signal);
-  await writeLines(peer, values, closed.signal);
+  return writeLines(peer, values(closed.signal), closed.signal);
 }
 
 /** Copies while tasks write. `checkRoom` rejects if the source does not fit into the target. */
@@ -65,13 +72,18 @@ export async function pullFirst(
 export async function pullLast(target: Target, settle?: () => Promise<unknown>): Promise<void> {
   const compare = async (): Promise<string | undefined> => {
     await settle?.();
-    return asking(target, "listing", (peer, signal) =>
-      firstDifference(readLines<Entry[]>(peer), new Tree(target.folder).list(signal)),
-    );
+    return differenceFrom(target);
   };
   if ((await succeeds(receive(target, "quick"))) && (await compare()) === undefined) return;
   await receive(target, "thorough");
   assertEqual(await compare());
+}
+
+/** Reads the target and its source, and names their first difference. undefined: they are equal. */
+export function differenceFrom(target: Target): Promise<string | undefined> {
+  return asking(target, "listing", (peer, signal) =>
+    firstDifference(readLines<Entry[]>(peer), new Tree(target.folder).list(signal)),
+  );
 }
 
 /**
@@ -129,7 +141,7 @@ function assertEqual(difference: string | undefined): void {
 }
 
 /** The signal of `read` aborts when it has ended, so that no listing goes on behind it. */
-async function asking<T>(
+export async function asking<T>(
   target: Target,
   question: Question,
   read: (peer: Duplex, signal: AbortSignal) => Promise<T>,

@@ -33,7 +33,7 @@ beforeAll(async () => {
       keepRequests: own,
       recentRequests: own,
     }),
-    serve(volumeService, { Order: own, Ask: own }, { Read: own }),
+    serve(volumeService, { Order: own, Ask: own, Round: own }, { Read: own }),
   ];
   server = await startGrpc({ address, port: 0, tls, log, services });
   client = connect({ tls, log }, address, server.port);

@@ -1,15 +1,24 @@
 import type { MemberAnswer, MemberQuestion } from "../../model/task/stop";
 import type { ImportPiece, NodeSource } from "../../model/volume/import";
 import type { DataSource, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
+import { type RoundAnswer, type RoundRequest, roundStepMs } from "../../model/volume/standby";
 import { json, jsonCall, type PeerService } from "./peer-service";
 
 /** Orders for volumes, questions to their members, and the volumes' data. */
 export const volumeService: PeerService<
-  { Order: [VolumeOrder, VolumeAnswer]; Ask: [MemberQuestion, MemberAnswer] },
+  {
+    Order: [VolumeOrder, VolumeAnswer];
+    Ask: [MemberQuestion, MemberAnswer];
+    Round: [RoundRequest, RoundAnswer];
+  },
   { Read: DataSource }
 > = {
   name: "covey.volumes.v1.Volumes",
-  calls: { Order: jsonCall, Ask: { ...jsonCall, workMs: ({ timeoutMs }) => timeoutMs } },
+  calls: {
+    Order: jsonCall,
+    Ask: { ...jsonCall, workMs: ({ timeoutMs }) => timeoutMs },
+    Round: { ...jsonCall, workMs: () => roundStepMs },
+  },
   streams: { Read: "source" },
 };
 

@@ -3,6 +3,7 @@ import type { StoredOf } from "../definition/field";
 import { choice, flag, list, object, text } from "../definition/field";
 import { type Claim, claimFields, count } from "./record";
 import type { Shortage } from "./shortage";
+import { standbyFields, type StandbyOrder, type StandbyReport } from "./standby";
 import { hookFields, type Hooks, volumeForms, type VolumeSpec } from "./volume";
 
 /** The record that a node keeps beside the data of a copy. */
@@ -32,6 +33,8 @@ export const localFields = {
   pulled: flag({ optional: true, unless: false }),
   /** The last pass has found the copy equal to its source. Agents before 0.3.0 did not. */
   compared: flag({ optional: true, unless: false }),
+  /** It follows another copy, and no task gets it until `hold` ends that. */
+  standby: object({ optional: true, fields: standbyFields }),
   /** Containers that are paused for a snapshot. An agent that starts lets them go on. */
   paused: list({ default: [], max: Infinity, of: text({}) }),
 } as const;
@@ -57,6 +60,7 @@ export interface MakeOrder extends Pick<
   readonly layout?: Layout | undefined;
   /** The node refuses unless its disk has room for the whole size, whatever the form. */
   readonly needsRoom?: boolean | undefined;
+  readonly isStandby?: boolean | undefined;
 }
 
 export interface Layout {
@@ -138,6 +142,7 @@ export interface Addressed {
 
 export type VolumeOrder =
   | (CopyOrder & Addressed)
+  | StandbyOrder
   /** Asks for the node's copies of one volume or of all, and whether it has this Docker volume. */
   | {
       readonly kind: "find";
@@ -162,10 +167,13 @@ export interface FoundCopies {
   readonly adoptable: boolean;
   /** Ids of copies that this installation has had, and does not find. undefined: it cannot tell. */
   readonly hidden?: readonly string[] | undefined;
+  /** The folder on the node that has a folder for each copy. */
+  readonly root?: string | undefined;
 }
 
 export type VolumeAnswer =
   | CopyReport
+  | StandbyReport
   | ({ readonly kind: "found" } & FoundCopies)
   /** The work goes on. The same order asks for its result. */
   | { readonly kind: "working" }
