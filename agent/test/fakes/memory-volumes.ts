@@ -1,7 +1,8 @@
-import type { DataSource, LocalCopy, MakeOrder } from "../../src/model/volume/order";
+import type { LocalCopy, MakeOrder } from "../../src/model/volume/order";
 import type { Shortage } from "../../src/model/volume/shortage";
 import type { Clock } from "../../src/ports/clock";
-import type { SharedStorages, VolumeDriver } from "../../src/ports/volumes";
+import { NoRoom, type SharedStorages, type VolumeDriver } from "../../src/ports/volumes";
+import { MemoryStandbyDriver, type StandbyAround } from "./memory-standby";
 
 /** The volumes on one machine's disk. Data is a number: how many rows were written. */
 export class MemoryVolumes {
@@ -20,29 +21,44 @@ export class MemoryVolumes {
   /** The `layout` of each such order. */
   readonly layouts: MakeOrder["layout"][] = [];
   shortage: Shortage | undefined;
+  /** By `COPY/ROUND`: the rows that a round of a standby copy has set aside. */
+  readonly cuts = new Map<string, number>();
+  /** By standby copy: the rows that wait beside its data. */
+  readonly incoming = new Map<string, number>();
+  /** How long a round pauses tasks, and how much processor time its scan takes. */
+  cutMs = 50;
+  scanMs = 10;
+  lack: string | undefined;
+  isCramped = false;
+  /** No copy is made while the disk has this many. */
+  roomForCopies = Infinity;
   /** Called before the data of a copy is overwritten, unmounted or removed. */
   touching: (what: string, id: string) => void = () => undefined;
 }
 
-interface Around {
+interface Around extends Pick<StandbyAround, "read" | "broken"> {
   /** Belongs to the agent's process, so that its work ends with it. */
   readonly clock: Clock;
   readonly disk: MemoryVolumes;
   readonly shared: SharedStorages;
   isFull(): boolean;
-  /** Rejects if the source cannot be reached. */
-  read(from: DataSource): Promise<number>;
-  broken(rule: string): void;
 }
 
 /** The driver of one agent's process. */
 export class MemoryDriver implements VolumeDriver {
+  readonly root = "/volumes";
   readonly shared: SharedStorages;
+  readonly standby: MemoryStandbyDriver;
   private readonly disk: MemoryVolumes;
   private readonly busy = new Set<string>();
 
   constructor(private readonly around: Around) {
     ({ disk: this.disk, shared: this.shared } = around);
+    this.standby = new MemoryStandbyDriver({
+      ...around,
+      write: (takesMs) => this.write(takesMs),
+      alone: (id, work) => this.alone(id, work),
+    });
   }
 
   list = (): Promise<LocalCopy[]> => Promise.resolve([...this.disk.records.values()]);
@@ -57,6 +73,7 @@ export class MemoryDriver implements VolumeDriver {
   }
 
   async make(id: string, { adopted = "", archive, subpaths, layout }: MakeOrder): Promise<"image"> {
+    if (this.disk.records.size >= this.disk.roomForCopies) throw new NoRoom("its disk has no room");
     if (archive) this.disk.unpacked.push(subpaths);
     if (archive) this.disk.layouts.push(layout);
     await this.alone(id, () => this.write(archive ? this.disk.unpackMs : 400));

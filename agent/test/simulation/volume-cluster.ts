@@ -156,8 +156,13 @@ export class VolumeCluster {
     const machine = world.machine(name);
     const { call } = life.guard({ call: this.call.bind(this) });
     const { storage } = this.rules;
-    const read = async (from: DataSource): Promise<number> => {
+    const read = async (from: DataSource, round?: string): Promise<number> => {
       const { id } = await call(name, from.node, { ask: (keeper) => keeper.source(from) });
+      if (round)
+        return (
+          world.machine(from.node).volumes.cuts.get(`${id}/${round}`) ??
+          Promise.reject(new Error("the round is over"))
+        );
       const source = [id, from.snapshot ?? []].flat().join("/");
       return this.rules.dataOf(world.machine(from.node), source).get(source) ?? NaN;
     };
@@ -175,6 +180,8 @@ export class VolumeCluster {
       random,
       driver,
       disk: machine.disk,
+      askSource: (node, request) =>
+        call(name, node, { ask: (there) => there.sources.answer(request), workMs: 20_000 }),
       containers: life.guard<Containers>(machine.engine),
     });
     this.keepers.set(name, { keeper, life });

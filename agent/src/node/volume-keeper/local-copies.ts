@@ -6,7 +6,7 @@ import type { Clock } from "../../ports/clock";
 import type { Containers, FoundContainer } from "../../ports/containers";
 import type { Disk } from "../../ports/disk";
 import type { Random } from "../../ports/random";
-import type { VolumeDriver } from "../../ports/volumes";
+import type { AskSource, VolumeDriver } from "../../ports/volumes";
 import { Inventory } from "./inventory";
 
 export interface VolumeWorld {
@@ -15,6 +15,7 @@ export interface VolumeWorld {
   readonly containers: Containers;
   readonly driver: VolumeDriver;
   readonly disk: Disk;
+  readonly askSource: AskSource;
 }
 
 /** The records of the copies on this node. A change counts once it is on the disk. */
@@ -121,7 +122,7 @@ export class LocalCopies {
     return this.writing.run(async () => {
       const copy = this.known.get(id);
       // If the removal is interrupted, nobody may take the remains for the volume's data.
-      if (copy) await this.put({ ...copy, role: "partial", claims: [] });
+      if (copy) await this.put({ ...copy, role: "partial", claims: [], standby: undefined });
       this.known.delete(id);
       this.confirmed.delete(id);
       this.inventory.note(id, false);

@@ -6,6 +6,7 @@ import type { Hooks } from "../../model/volume/volume";
 import type { ExecEnv, FoundContainer } from "../../ports/containers";
 import { driverFor } from "../../ports/volumes";
 import type { LocalCopies, VolumeWorld } from "./local-copies";
+import { Turns } from "./turns";
 
 const hour = { ms: 3_600_000, words: "an hour" };
 const minute = { ms: 60_000, words: "a minute" };
@@ -23,13 +24,16 @@ export class Snapshots {
     string,
     { readonly turn: Semaphore; readonly names: Set<string> }
   >();
+  private readonly pauses = new Turns();
   private readonly undisturbed = new Set<string>();
   /** By copy, the last backup of which its program has heard. */
   private readonly told = new Map<string, string>();
 
+  /** `withRoom` repeats work for which a standby copy has given up its room. */
   constructor(
     private readonly world: VolumeWorld,
     private readonly copies: LocalCopies,
+    private readonly withRoom: (work: () => Promise<void>) => Promise<void>,
   ) {}
 
   /** The snapshots of this copy that are under way. */
@@ -82,8 +86,34 @@ export class Snapshots {
 
   /** Resumes containers that stayed paused because the engine did not answer. */
   async resumeForgotten(copy: LocalCopy): Promise<void> {
-    if (copy.paused.length > 0 && !this.turns.has(copy.id))
-      await this.inTurn(copy, "", () => this.copies.resume(copy));
+    if (copy.paused.length > 0 && !this.pauses.has(copy.id))
+      await this.pauses.run([copy.id], () => this.copies.resume(copy));
+  }
+
+  /** Runs the work while no task writes to any of the copies. `paused` gets the start of a pause at its end. */
+  still(
+    all: readonly LocalCopy[],
+    work: () => Promise<void>,
+    paused?: (sinceMs: number) => void,
+  ): Promise<void> {
+    const ids = all.map(({ id }) => id);
+    return this.pauses.run(ids, async () => {
+      const [first] = all;
+      if (!first) return;
+      for (const id of ids) this.undisturbed.add(id);
+      const writers = (await Promise.all(all.map((copy) => this.writers(copy)))).flat();
+      const sinceMs = this.world.clock.nowMs();
+      try {
+        await this.copies.pause(first, [...new Set(writers.map(({ id }) => id))]);
+        await work();
+        const isUndisturbed = ids.every((id) => this.undisturbed.delete(id));
+        if (!isUndisturbed || writers.some(({ state }) => state !== "running"))
+          throw new Error("a task was starting while the snapshot was taken: try again");
+      } finally {
+        await this.copies.resume(first);
+        if (writers.length > 0) paused?.(sinceMs);
+      }
+    });
   }
 
   /** A task that may write is about to start, which spoils a snapshot under way. */
@@ -107,8 +137,8 @@ export class Snapshots {
     const [writer] = await this.writers(copy);
     try {
       await this.hook(copy, "before", writer);
-      await driverFor(this.world.driver, copy).snapshot(copy, name, (work) =>
-        this.still(copy, work),
+      await this.withRoom(() =>
+        driverFor(this.world.driver, copy).snapshot(copy, name, (work) => this.still([copy], work)),
       );
     } finally {
       if (writer) await this.hook(copy, "after", writer);
@@ -138,22 +168,6 @@ export class Snapshots {
         ? `did not end within ${limit.words}`
         : `ended with exit code ${exitCode}`;
     throw new Error(`the command '${when}' ${end} in task ${writer.spec.id}: ${output}`);
-  }
-
-  private async still(copy: LocalCopy, work: () => Promise<void>): Promise<void> {
-    this.undisturbed.add(copy.id);
-    const writers = await this.writers(copy);
-    try {
-      await this.copies.pause(
-        copy,
-        writers.map(({ id }) => id),
-      );
-      await work();
-      if (!this.undisturbed.delete(copy.id) || writers.some(({ state }) => state !== "running"))
-        throw new Error("a task was starting while the snapshot was taken: try again");
-    } finally {
-      await this.copies.resume(copy);
-    }
   }
 
   private async writers(copy: LocalCopy): Promise<FoundContainer[]> {

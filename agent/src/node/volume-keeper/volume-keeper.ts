@@ -10,27 +10,35 @@ import type {
   VolumeAnswer,
   VolumeOrder,
 } from "../../model/volume/order";
-import { driverFor, type TaskVolumes } from "../../ports/volumes";
+import { driverFor, NoRoom, type TaskVolumes } from "../../ports/volumes";
 import { LocalCopies, type VolumeWorld } from "./local-copies";
 import { Operations } from "./operations";
 import { sharedForm, SharedMounts } from "./shared-mounts";
 import { snapshotFor, Snapshots } from "./snapshots";
+import { StandbyCopies } from "./standby-copies";
+import { StandbySources } from "./standby-sources";
 import { TaskMounts } from "./task-mounts";
+import { Turns } from "./turns";
 
 type LongOrder = Exclude<CopyOrder, { kind: "hold" | "attach" | "detach" | "fence" }> & Addressed;
 
 /** Carries out the master's orders for the volumes on this node. It decides nothing by itself. */
 export class VolumeKeeper {
   readonly tasks: TaskVolumes;
+  readonly sources: StandbySources;
+  private readonly standbys: StandbyCopies;
   private readonly copies: LocalCopies;
   private readonly snapshots: Snapshots;
   private readonly operations: Operations;
   private readonly shared: SharedMounts;
+  private readonly removals = new Turns();
 
   constructor(private readonly world: VolumeWorld) {
     this.copies = new LocalCopies(world);
-    this.snapshots = new Snapshots(world, this.copies);
+    this.snapshots = new Snapshots(world, this.copies, (work) => this.withRoom(work));
     this.operations = new Operations(world.clock);
+    this.sources = new StandbySources(world, this.copies, this.snapshots);
+    this.standbys = new StandbyCopies(world, this.copies, this.operations);
     this.shared = new SharedMounts(world.driver, this.copies, this.operations);
     this.tasks = new TaskMounts(world.driver, this.copies, this.snapshots);
   }
@@ -44,16 +52,12 @@ export class VolumeKeeper {
     try {
       await this.copies.load();
       if (order.kind === "find") return await this.find(order.volume, order.adopt);
-      if (order.kind === "hold") return await this.hold(order);
+      if (order.kind === "standby") return await this.standbys.obey(order);
+      if (order.kind === "hold")
+        return (await this.endsStandby(order)) ? await this.hold(order) : { kind: "working" };
       if (order.kind === "attach" || order.kind === "detach" || order.kind === "fence")
         return await this.shared.obey(order);
-      const { epoch, ...key } = order;
-      const known = this.copies.get(order.copy);
-      if (known) await this.copies.change(known, { epoch });
-      const isDone = await this.operations.run(order.copy, JSON.stringify(key), (signal) =>
-        this.perform(order, signal),
-      );
-      return isDone ? { kind: "done", copy: this.copies.get(order.copy) } : { kind: "working" };
+      return await this.operate(order);
     } catch (error) {
       return { kind: "failed", message: errorMessage(error) };
     }
@@ -65,6 +69,38 @@ export class VolumeKeeper {
     return this.copies.marked(copy, mark);
   }
 
+  private async operate(order: LongOrder): Promise<VolumeAnswer> {
+    const { epoch, ...key } = order;
+    const known = this.copies.get(order.copy);
+    if (known) await this.copies.change(known, { epoch });
+    const isStandby = order.kind === "make" ? order.isStandby : known?.standby;
+    const isDone = await this.operations.run(order.copy, JSON.stringify(key), (signal) => {
+      const work = (): Promise<unknown> => this.perform(order, signal);
+      return isStandby ? work() : this.withRoom(work);
+    });
+    return isDone ? { kind: "done", copy: this.copies.get(order.copy) } : { kind: "working" };
+  }
+
+  /** Standby copies give their room to all other work. The master learns that with its next round. */
+  private async withRoom<T>(work: () => Promise<T>): Promise<T> {
+    try {
+      return await work();
+    } catch (error) {
+      const spare = error instanceof NoRoom ? await this.standbys.spare() : undefined;
+      if (!spare) throw error;
+      await this.remove(spare.id);
+      return this.withRoom(work);
+    }
+  }
+
+  /** Resolves to whether the copy is an ordinary one. The new epoch keeps late rounds out meanwhile. */
+  private async endsStandby({ copy: id, mark, epoch, role }: HoldOrder & Addressed) {
+    if (!this.copies.get(id)) await this.copies.readAgain();
+    if (!this.copies.get(id)?.standby) return true;
+    await this.copies.change(this.copies.marked(id, mark), { epoch });
+    return this.operations.run(id, role, () => this.standbys.end(id, role !== "partial"));
+  }
+
   private async find(name: string | undefined, adopt: string | undefined): Promise<VolumeAnswer> {
     if (this.copies.hidden()?.length !== 0) await this.copies.readAgain();
     const all = this.copies.all();
@@ -72,14 +108,19 @@ export class VolumeKeeper {
       adopt !== undefined && all.every((one) => one.adopted !== adopt || one.volume === name);
     const adoptable = isFree && (await this.world.driver.canAdopt(adopt));
     const copies = all.filter(({ volume }) => volume === (name ?? volume));
-    return { kind: "found", copies, adoptable, hidden: this.copies.hidden() };
+    return {
+      kind: "found",
+      copies,
+      adoptable,
+      hidden: this.copies.hidden(),
+      root: this.world.driver.root,
+    };
   }
 
   private async hold(order: HoldOrder & Addressed): Promise<CopyReport> {
     const { epoch, role, claims, readOnly, hooks = {}, client } = order;
     // A node that has lost its record of a shared storage's copy has lost no data.
     if (client !== undefined && !this.copies.get(order.copy)) return { kind: "done" };
-    if (!this.copies.get(order.copy)) await this.copies.readAgain();
     const known = this.copies.marked(order.copy, order.mark);
     const changes = { epoch, uid: order.uid ?? known.uid, role, claims, readOnly, hooks, client };
     const copy = await this.renamed(await this.copies.change(known, changes), order);
@@ -127,12 +168,13 @@ export class VolumeKeeper {
     const driver = driverFor(this.world.driver, copy);
     switch (order.kind) {
       case "grow":
-        await driver.grow(copy, order.sizeMiB, order.isIdle);
+        await this.standbys.between(copy.id, () => driver.grow(copy, order.sizeMiB, order.isIdle));
         return this.copies.change(copy, { sizeMiB: order.sizeMiB });
       case "pull":
         // After the last pass the master may have switched to this copy.
         if (copy.pulled) return copy;
-        await driver.pull(copy, order.from, { last: order.last, signal });
+        if (!copy.standby || !(await this.standbys.pull(copy, order.from, order.last, signal)))
+          await driver.pull(copy, order.from, { last: order.last, signal });
         return this.copies.change(copy, { pulled: order.last, compared: order.last });
       case "snapshot":
         return this.snapshots.take(copy, order.snapshot);
@@ -164,11 +206,18 @@ export class VolumeKeeper {
       claims: [],
       hooks: {},
       paused: [],
+      ...(order.isStandby && { standby: {} }),
     });
   }
 
-  private async remove(id: string, storage: string | undefined): Promise<void> {
+  /** A standby copy may yield its room while the master removes it. */
+  private remove(id: string, storage?: string): Promise<void> {
+    return this.removals.run([id], () => this.removeNow(id, storage));
+  }
+
+  private async removeNow(id: string, storage: string | undefined): Promise<void> {
     const { driver } = this.world;
+    await this.standbys.end(id, false);
     await this.copies.forget(id, Infinity);
     if (storage !== undefined) {
       await driver.shared.abandon(id);

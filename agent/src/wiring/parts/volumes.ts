@@ -50,12 +50,14 @@ export function volumesPart(
     containers,
     driver,
     disk,
+    askSource: (name, request) => client.call(name, "Round", request),
   });
   const served = serve(
     volumeService,
     {
       Order: peers.onlyMaster((order) => keeper.obey(order)),
       Ask: peers.onlyMaster((question) => node().answer(question)),
+      Round: (request) => keeper.sources.answer(request),
     },
     { Read: async (source, peer) => driver.send(await keeper.source(source), source, peer) },
   );
