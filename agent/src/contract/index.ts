@@ -216,6 +216,7 @@ export type {
   DryRunView,
   WhyView,
 } from "./views";
+export { formatDuration } from "./text/durations";
 export { listingEnv, parseBackups } from "./text/backup-list";
 export { runVariables } from "../model/volume/run-variables";
 export { fillingOffered, jobsOf, volumeInputFields } from "../model/volume/volume";

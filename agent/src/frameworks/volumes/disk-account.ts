@@ -1,6 +1,6 @@
 import { Semaphore } from "../../model/semaphore";
 import { portion } from "../../model/sharing/portion";
-import { copiesOf } from "../../model/volume/record";
+import { reservingCopies } from "../../model/volume/record";
 import { volumesRole } from "../../model/volume/volume";
 import type { Candidate } from "../kit/placement";
 import type { Registry } from "./registry";
@@ -38,8 +38,7 @@ export class DiskAccount {
     const add = (node: string, mib: number): void =>
       void lacks.set(node, (lacks.get(node) ?? 0) + mib);
     for (const { states } of volumes.values())
-      for (const { node, sizeMiB, storage, missing } of states.flatMap(copiesOf))
-        if (storage === undefined && !missing) add(node, sizeMiB);
+      for (const { node, sizeMiB } of states.flatMap(reservingCopies)) add(node, sizeMiB);
     for (const { node, portions } of Object.values(host.desired().reserved ?? {}))
       for (const one of portions)
         if (one.reservations[0]?.principal === principal) add(node, -one.diskMiB);

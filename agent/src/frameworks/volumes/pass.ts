@@ -22,6 +22,8 @@ export interface Memory {
   isClosed?: boolean;
   /** When the nodes were last asked for its old copies, monotonic. */
   inspectedMs?: number;
+  /** By node with an old copy: the folder of its copies. */
+  roots?: Map<string, string | undefined>;
   /** Its task has the name in DNS that its service calls `last`, as its node has said. */
   leads?: boolean | undefined;
   /** The master has asked the node whether this member leads, and waits for the answer. */
@@ -125,11 +127,11 @@ export class Pass {
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
   async make(
     copy: Copy,
-    more: Pick<MakeOrder, "archive" | "subpaths" | "needsRoom"> = {},
+    more: Pick<MakeOrder, "archive" | "subpaths" | "needsRoom" | "isStandby"> = {},
   ): Promise<Copy | undefined> {
     const { name: volume, uid, form, owner } = this.volume;
     const { storage, node } = copy;
-    if (storage === undefined) await this.account.settle(node);
+    if (storage === undefined && !more.isStandby) await this.account.settle(node);
     const wish = {
       volume,
       uid,

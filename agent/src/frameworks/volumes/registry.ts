@@ -1,4 +1,4 @@
-import { type JobView, type Report, type RunView } from "../../contract/index";
+import { formatTime, type JobView, type Report, type RunView } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
@@ -19,6 +19,7 @@ import type { OwnRunRequest } from "../kit/job-owner";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
+import type { StandbyFacts } from "./standby-facts";
 
 const lostCheckMs = 250;
 
@@ -62,6 +63,10 @@ interface RunningImport {
 export class Registry {
   /** The last one of each volume. */
   readonly imports = new Map<string, RunningImport>();
+  /** By the id of a standby copy. */
+  readonly standbys = new Map<string, StandbyFacts>();
+  /** By volume: why no node keeps a standby copy. */
+  readonly standbyReasons = new Map<string, string | undefined>();
   private readonly stored = storedVolumes();
   private readonly writing = new Semaphore(1);
   /** Ids of tasks, by volume, in the order of their arrival. */
@@ -109,7 +114,7 @@ export class Registry {
         const before = this.volumes.get(one.name);
         if (!before) return [];
         checkChange(before, one);
-        return endOfStaging(before, one);
+        return [...endOfStaging(before, one), ...takeoverIn(before, one)];
       });
       await this.host.commit(
         changed.map((one) =>
@@ -213,5 +218,12 @@ function endOfStaging({ states: [before] }: Volume, { name, states: [after] }: V
     after?.restoreId === staged.key
       ? `${work} replaced the data of volume '${name}'`
       : `${work} ended without replacing the data of volume '${name}'`;
+  return [{ kind: "volume", name, text }];
+}
+
+function takeoverIn({ states: [before] }: Volume, { name, states: [after] }: Volume): Deed[] {
+  const { takeover } = after ?? {};
+  if (!takeover || takeover.copy === before?.takeover?.copy) return [];
+  const text = `a standby copy replaced the data of volume '${name}' on node ${takeover.node}, without the writes after ${formatTime(takeover.stateMs)}`;
   return [{ kind: "volume", name, text }];
 }

@@ -109,7 +109,7 @@ export function broughtBack({ old }: Member, copy: OldCopy): Partial<Member> {
 }
 
 /** All members give up their data. `restoreId` is empty for data that was never restored. */
-function changed(
+export function changed(
   registry: Registry,
   volume: Volume,
   first: Partial<Member>,

@@ -24,6 +24,7 @@ import { MemberNames } from "./member-names";
 import { volumeMetrics } from "./metrics";
 import { volumeProblems } from "./problems";
 import { Registry, type VolumesWorld } from "./registry";
+import { Standbys } from "./standbys";
 import { onRenamedStorages } from "./storages";
 import { viewVolume } from "./views";
 
@@ -48,6 +49,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
   readonly registry: Registry;
   private readonly account: DiskAccount;
   private readonly finder: Finder;
+  private readonly standbys: Standbys;
   private readonly names: MemberNames;
   /** By volume and member. */
   private readonly loops = new Map<string, MemberLoop[]>();
@@ -68,6 +70,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
       (name, number) => this.loops.get(name)?.[number]?.memory.leads === true,
     );
     this.account = new DiskAccount(registry);
+    this.standbys = new Standbys(registry, this.account);
     this.names = new MemberNames(registry);
     this.finder = new Finder(
       registry,
@@ -105,6 +108,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
       if (volume !== this.known.get(name) || gone !== this.gone) this.wake(volume);
     this.tidySoon();
     this.searchAfter(0);
+    this.standbys.wake();
     this.names.look();
     [this.known, this.gone] = [volumes, gone];
     return [];
@@ -118,6 +122,8 @@ export class VolumesFramework implements Framework<VolumesCommands> {
 
   node(name: string): SchedulerCall[] {
     this.finder.forget(name);
+    this.standbys.pardon(name);
+    this.standbys.wake();
     for (const volume of this.known.values())
       if (volume.states.flatMap(copiesOf).some(({ node }) => node === name)) this.wake(volume);
     this.tidySoon();

@@ -84,6 +84,29 @@ const moveFields = {
   ended: endedTurn,
 } as const;
 
+/** An older master drops these fields, and the copy's node then reports it as unknown. */
+const ofStandby = { since: "0.6.0", withoutIt: "it keeps no standby copies" } as const;
+
+const standbyFields = {
+  ...copyFields,
+  /** The id of the copy that it follows. */
+  of: text({}),
+  /** It holds a state of that copy. Only its node knows which. */
+  complete: maybe,
+  /** That copy has lost most of its data, so this one keeps its state. */
+  held: maybe,
+} as const;
+
+const takeoverFields = {
+  /** Calendar time. */
+  atMs: count,
+  /** The time of the state that the standby copy held. */
+  stateMs: count,
+  /** The node and the id of the copy that it has replaced. */
+  node: text({}),
+  copy: text({}),
+} as const;
+
 const oldFields = {
   ...copyFields,
   /** Tasks that had a claim on it. They get none on its successor. */
@@ -101,6 +124,8 @@ const oldFields = {
   foreign: flag({ optional: true, unless: false }),
   /** It is discarded after the volume's `deleteAfterMs`. */
   doomed: flag({ optional: true, unless: false }),
+  /** It was a standby copy, so no disk is reserved for it. */
+  unreserved: flag({ ...ofStandby, optional: true, unless: false }),
 } as const;
 
 const restoreFields = {
@@ -183,6 +208,10 @@ const memberFields = {
   successor: object({ optional: true, fields: copyFields }),
   claims: list({ ...many, of: object({ fields: claimFields }) }),
   move: object({ optional: true, fields: moveFields }),
+  /** Follows `copy` on another node, and reserves no disk there. A move to that node has it as `other` too. */
+  standby: object({ ...ofStandby, optional: true, fields: standbyFields }),
+  /** The present data has come from a standby copy. */
+  takeover: object({ ...ofStandby, optional: true, fields: takeoverFields }),
   /** Earlier copies. None of them is mounted unless an operator brings it back. */
   old: list({ ...many, of: object({ fields: oldFields }) }),
   /** Why its next step fails. */
@@ -208,6 +237,7 @@ export type Member = StoredOf<typeof memberFields>;
 export type Copy = StoredOf<typeof copyFields>;
 export type NodeMount = StoredOf<typeof mountFields>;
 export type OldCopy = StoredOf<typeof oldFields>;
+export type Standby = StoredOf<typeof standbyFields>;
 export type Restore = StoredOf<typeof restoreFields>;
 export type Restored = StoredOf<typeof restoredFields>;
 export type Staged = StoredOf<typeof stagedFields>;
@@ -221,8 +251,27 @@ export function isUnused({ fresh, restore, old }: Member): boolean {
   return fresh === true && !restore && old.every(({ discard }) => discard);
 }
 
-export function copiesOf({ copy, move, staged, successor, old }: Member): Copy[] {
-  return [copy ?? [], move?.other ?? [], staged?.copy ?? [], successor ?? [], old].flat();
+export function copiesOf(member: Member): Copy[] {
+  const { copy, move, staged, successor, standby, old } = member;
+  const apart = movesToStandby(member) ? undefined : standby;
+  return [
+    ...[copy, move?.other, staged?.copy, successor, apart].flatMap((one) => one ?? []),
+    ...old,
+  ];
+}
+
+/** Whether the standby copy is the target of a move. */
+export function movesToStandby({ move, standby }: Member): boolean {
+  return move !== undefined && move.other.id === standby?.id;
+}
+
+/** The copies for which disk is reserved on their nodes. */
+export function reservingCopies(member: Member): Copy[] {
+  return copiesOf({
+    ...member,
+    standby: undefined,
+    old: member.old.filter((one) => !one.unreserved),
+  }).filter(({ storage, missing }) => storage === undefined && !missing);
 }
 
 export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
@@ -285,10 +334,11 @@ export function retired(copy: Copy, discard: boolean, claims: readonly Claim[] =
   return { ...copy, discard, evicted: claims.map(({ task }) => task) };
 }
 
-/** The member without its move. A source is kept, an unfinished target is not. */
+/** The member without its move. A source is kept, an unfinished target only if it is the standby copy. */
 export function withoutMove(member: Member): Member {
   const { move, old } = member;
   if (!move) return member;
+  if (movesToStandby(member)) return advanced(member, { move: undefined });
   return advanced(member, {
     move: undefined,
     old: [...old, { ...retired(move.other, !isSwitched(move)), ended: move.ended }],
@@ -337,6 +387,7 @@ export function withoutCopy(before: Member): Member {
   if (!copy) return member;
   return advanced(member, {
     copy: undefined,
+    takeover: undefined,
     claims: [],
     old: [...old, retired(copy, fresh, claims)],
   });

@@ -1,0 +1,81 @@
+/** A standby copy becomes the volume. That is a restore to the copy's state, so it can be undone like one. */
+import {
+  advanced,
+  isSwitched,
+  type Member,
+  retired,
+  type Standby,
+  type Volume,
+  withoutMove,
+} from "../../model/volume/record";
+import { withinMs } from "../../ports/clock";
+import { type Registry, withMember } from "./registry";
+import { changed } from "./restore";
+import { firstOf, groupsOf } from "./standby-plan";
+
+/** An agent that lives answers within this time. */
+const silenceMs = 3000;
+
+/** The member's standby copy, if that is complete and follows the present data. */
+export function completeStandby({ standby, copy }: Member): Standby | undefined {
+  return standby?.complete && standby.of === copy?.id ? standby : undefined;
+}
+
+/** The standby copy that could take over at this moment, with the time of its state. */
+export function readyStandby(registry: Registry, member: Member) {
+  const standby = completeStandby(member);
+  const { atMs } = registry.standbys.get(standby?.id ?? "") ?? {};
+  const isReady = standby && atMs !== undefined && registry.master.isAttached(standby.node);
+  return isReady ? { standby, atMs } : undefined;
+}
+
+/** A person may forget a node that still runs. It returns at once then, and must stay the only writer. */
+export async function isSilent(registry: Registry, node: string): Promise<boolean> {
+  let hasAnswered = false;
+  const asked = registry.order(node, { kind: "standby", copies: [] });
+  const answered = new Promise((resolve) => {
+    asked.then(resolve, () => undefined);
+  }).then(() => (hasAnswered = true));
+  await withinMs(registry.host.clock, silenceMs, answered);
+  return !hasAnswered && registry.isGone(node) && !registry.master.isAttached(node);
+}
+
+/** The records of this volume and of those that are tied to it, with their standby copies as their data. */
+export function takenOverWith(registry: Registry, name: string): Volume[] {
+  const group = groupsOf(registry).find((all) => all.some((one) => one.name === name)) ?? [];
+  return group.flatMap((volume) => {
+    const member = firstOf(volume);
+    const { standby, atMs: stateMs = 0 } = readyStandby(registry, member) ?? {};
+    if (!standby || !member.copy) return [];
+    const { host } = registry;
+    const { id, node, sizeMiB, mark, form } = standby;
+    const from = { node: member.copy.node, copy: member.copy.id };
+    const takeover = { ...from, atMs: Math.round(host.clock.wallMs()), stateMs };
+    const rest = withMember(volume, 0, { ...withoutMove(member), standby: undefined });
+    const copy = { id, node, sizeMiB, mark, form, snapshots: [] };
+    return changed(registry, rest, { copy, fresh: false, takeover }, host.random.hex(8));
+  });
+}
+
+/** Whether the copy follows data that the member does not have any more, and will not get back by itself. */
+export function isOutdated({ standby, copy, move }: Member): boolean {
+  const mayGoBack = move && isSwitched(move) && move.other.id === standby?.of;
+  return standby !== undefined && standby.of !== copy?.id && !mayGoBack;
+}
+
+/** The member without its standby copy. One that may be the last of its data stays as an old copy. */
+export function withoutStandby({ master }: Registry, before: Member, mayKeep = true): Member {
+  const { standby, move } = before;
+  if (!standby) return before;
+  const member = move?.other.id === standby.id ? withoutMove(before) : before;
+  const former = member.old.find(({ id }) => id === standby.of);
+  const source = member.copy?.id === standby.of ? member.copy : former;
+  const isInDoubt =
+    source && !former?.discard && (source.missing ?? !master.isAttached(source.node));
+  const isKept = mayKeep && standby.complete && (standby.held ?? isInDoubt);
+  const { restoreId, ended } = former ?? {};
+  const old = isKept
+    ? { ...retired(standby, false), restoreId, ended }
+    : { ...retired(standby, true), unreserved: true };
+  return advanced(member, { standby: undefined, old: [...member.old, old] });
+}
