@@ -425,6 +425,7 @@ describe("whatever Terraform knows only later", () => {
       onDestroy: "delete",
       constraints: [Constraint.like("node", "n1")],
       snapshots: { every: hour, keep: 2 },
+      standby: { every: hour },
       backup: {
         ...place,
         every: hour,

@@ -45,6 +45,7 @@ export const volumeUnits: Units<DataVolumeProps> = {
   replaceAfter: "time",
   deleteAfter: "time",
   snapshots: { every: "time" },
+  standby: { every: "time" },
   backup: backupUnits,
   restoreFrom: { memory: "size" },
 };

@@ -77,6 +77,12 @@ export interface DataVolumeProps {
   /** Takes snapshots on its node, and keeps the newest. @default none */
   readonly snapshots?: { readonly every: Interval; readonly keep: number };
   /**
+   * Keeps a copy on a second node, which becomes the volume when you forget its own node. A volume
+   * with several `members` or a `storage` has none.
+   * @default a copy that is updated every 30 s, where another node has room
+   */
+  readonly standby?: false | { readonly every: Interval };
+  /**
    * Saves it to a restic repository on a schedule. With `false`, its data may be lost.
    * @default the cluster's; without one, the plan refuses the volume on servers
    */
@@ -92,7 +98,7 @@ export interface DataVolumeProps {
    * @default it starts empty
    */
   readonly restoreFrom?: RestoreSource;
-  /** The reaction when its node is declared gone. @default "wait" */
+  /** The reaction when its node is declared gone, and it has no standby copy. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
   /**
    * Other stacks may mount it, or restore its backups, only if this names them or their scope. `"pr-*"` stands for all that
@@ -132,6 +138,7 @@ export class DataVolume extends Construct {
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
       ...given(config, "renamedFrom", "names", "essential", "startEmpty"),
       ...fillConfig(this, config),
+      ...standbyConfig(config),
       ...(storage && { storage: storage.storageName }),
       ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
@@ -160,6 +167,11 @@ export class DataVolume extends Construct {
   dependOn(node: Node): void {
     dependOn(this.resource, node);
   }
+}
+
+function standbyConfig({ standby }: DataVolumeProps) {
+  if (standby === undefined) return {};
+  return standby ? { standbyEveryMs: durationOf(standby.every).toMilliseconds() } : { standby };
 }
 
 function fillConfig(scope: Construct, { name, fillFrom }: DataVolumeProps & InCluster) {

@@ -42,6 +42,7 @@ import { registerRollout } from "./rollout";
 import { registerVacate } from "./vacate";
 import { registerVoters } from "./voters";
 import { leaveNode, type Tell } from "./volumes/follow";
+import { forgottenVolumes } from "./volumes/standby";
 import { registerVolumes } from "./volumes/volumes";
 import { whyQuestion } from "./why";
 import { processTerminal, type Terminal } from "./terminal";
@@ -274,10 +275,15 @@ function addMaintenance(
     add("forget <node>", "declare a node gone for good: what ran there counts as lost"),
     ([node = ""]) => ({
       ask: async (client, call) => {
+        // A dead server blocks nothing, and a principal may lack the right to list volumes.
+        const before = await client.volumes(call).catch(() => []);
         await client.forget(node, call);
-        return { node, gone: true };
+        return { node, gone: true, volumes: forgottenVolumes(before, node, Date.now()) };
       },
-      show: () => `${node} is gone: its tasks are replaced. If it returns, they end\n`,
+      show: ({ volumes }) =>
+        [`${node} is gone: its tasks are replaced. If it returns, they end`, ...volumes, ""].join(
+          "\n",
+        ),
     }),
   );
   registerVacate(

@@ -184,7 +184,7 @@ const rows = {
       meaning:
         "The node with the data is unavailable. On shared storage: a task on a lost node may still write.",
       remedy:
-        "Bring the node back. The message names the alternative: a restore, a new member, or fencing by `covey forget NODE`.",
+        "Bring the node back. The message names the alternative: the standby copy, a restore, a new member, or fencing by `covey forget NODE`.",
       page: "guides/volumes",
       alert: { sameAs: "lost", ofLostNode: "always" },
     },
@@ -216,6 +216,18 @@ const rows = {
       remedy:
         "Use that data with `covey volumes restore NAME --copy ID`, or delete it with `covey volumes rm NAME --copy ID`.",
       page: "guides/restores",
+    },
+    "standby-old": {
+      meaning:
+        "The standby copy has missed several updates, because they fail or the volume has lost most of its data.",
+      remedy: "Remove the cause that the message names. `covey volumes why NAME` shows the copy.",
+      page: "guides/standby",
+    },
+    "newer-data": {
+      meaning: "A standby copy has taken over, and the former node is back with later writes.",
+      remedy:
+        "Read the files where the message says. Then run `covey volumes rm NAME --copy ID`, or go back with `covey volumes restore NAME --copy ID`.",
+      page: "guides/standby",
     },
     "storage-gone": {
       meaning: "The volume's shared storage was removed, so its tasks cannot read or write.",

@@ -24,6 +24,7 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
       "storage",
       "keeps copies itself, and so do members: leave out one of the two",
     ),
+    ...standbyProblems(volume),
     ...problemIf(adopt && restoreFrom, "adopt", "contradicts a restore: leave out one of the two"),
     ...problemIf(
       volume.renamedFrom === volume.name,
@@ -45,6 +46,14 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
     ...within("backup", within("drill", timeProblems(backup?.drill))),
     ...within("restoreFrom", sourceProblems(restoreFrom)),
   ];
+}
+
+function standbyProblems({ standby, standbyEveryMs }: VolumeInput): RuleProblem[] {
+  return problemIf(
+    standby === false && standbyEveryMs !== undefined,
+    "standbyEveryMs",
+    "contradicts 'standby: false': leave out one of the two",
+  );
 }
 
 function retentionProblems(backup: VolumeInput["backup"]): RuleProblem[] {

@@ -31,7 +31,7 @@ const member = z.int().min(0).max(membersMax).optional();
 
 /** `POST /v1/volumes/NAME/actions`. `member` may be left out if there is only one. */
 export const volumeActionSchema = z.discriminatedUnion("action", [
-  /** Without `to`, the node with the most free disk. */
+  /** Without `to`, the node of the standby copy, or else the one with the most free disk. */
   z.strictObject({ action: z.literal("move"), member, to: word.optional() }),
   z.strictObject({ action: z.literal("snapshot"), member }),
   z.strictObject({ action: z.literal("replace"), member }),
@@ -137,7 +137,7 @@ export interface StandbyView {
   readonly slowed?: string | undefined;
   /** Why the last update has failed. */
   readonly failure?: string | undefined;
-  /** The copy has missed several updates, or a damaged source keeps it from getting any. */
+  /** The copy has missed several updates. */
   readonly isOld?: true | undefined;
 }
 

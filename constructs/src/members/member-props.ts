@@ -5,7 +5,7 @@ import type { DataVolumeProps } from "../volume";
 import type { RenameProps } from "./renames";
 
 /** The props that a `MemberSet` hands to its volume unchanged. */
-export const volumeProps = ["form", "replaceAfter", "onDestroy", "deleteAfter"] as const;
+export const volumeProps = ["form", "standby", "replaceAfter", "onDestroy", "deleteAfter"] as const;
 
 /** The props that users give to every system whose members each keep their data in a volume. */
 export interface MemberProps

@@ -2,6 +2,7 @@ import { jobsOf, type VolumeMemberView, type VolumeView } from "../../contract/i
 import { scopeColumn } from "../scopes";
 import { cell, table } from "../table";
 import { formatRelative } from "../../contract/text/durations";
+import { standbyCell, standbyLines } from "../../contract/text/standby";
 import { drillLines } from "./drills";
 
 export function nameOf({ spec, members }: VolumeView, member: number): string {
@@ -11,8 +12,9 @@ export function nameOf({ spec, members }: VolumeView, member: number): string {
 export function showVolumes(volumes: readonly VolumeView[]): string {
   const scope = scopeColumn(volumes);
   const rows = volumes.flatMap((volume) =>
-    volume.members.map(
-      ({ member, state, node, form, storage, usedMiB, problem, full, oldCopies }) => [
+    volume.members.map((one) => {
+      const { member, state, node, form, storage, usedMiB, problem, full, oldCopies } = one;
+      return [
         ...[
           nameOf(volume, member),
           ...scope.of(volume),
@@ -23,14 +25,26 @@ export function showVolumes(volumes: readonly VolumeView[]): string {
         ],
         ...[
           usedMiB === undefined ? "-" : `${usedMiB} MiB`,
+          standbyCell(one, Date.now()),
           backupWords(volume),
           cell(problem ?? full ?? otherData(oldCopies)),
         ],
-      ],
-    ),
+      ];
+    }),
   );
   return table(
-    ["VOLUME", ...scope.title, "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"],
+    [
+      "VOLUME",
+      ...scope.title,
+      "STATE",
+      "NODE",
+      "FORM",
+      "SIZE",
+      "USED",
+      "STANDBY",
+      "LAST BACKUP",
+      "PROBLEM",
+    ],
     rows,
   );
 }
@@ -77,6 +91,7 @@ function detailsOf(member: VolumeMemberView): string[] {
   return [
     ...[problem ?? [], full ?? [], givenUp ?? []].flat(),
     ...(form === "directory" ? ["it is a directory, so its size is not enforced"] : []),
+    ...standbyLines(member, Date.now()),
     ...snapshots.map(
       ({ id, atMs, taken }) =>
         `snapshot ${id}: ${taken ? formatRelative(atMs, Date.now()) : "being taken"}`,

@@ -57,7 +57,10 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
     add(
       "move <name>",
       "move a volume with its tasks, or to its new storage, and wait until they are healthy",
-    ).option("--to <node>", "default: the node with the most free disk; its own node ends a move"),
+    ).option(
+      "--to <node>",
+      "default: the node of its standby copy, or the one with the most free disk; its own node ends a move",
+    ),
     ({ to }) => ({ action: "move", to }),
   );
   acting(add("snapshot <name>", "take a snapshot on the volume's node"), () => ({
@@ -74,7 +77,7 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
   acting(
     add("rm <name>", "delete the data of a volume that is not declared any more").option(
       "--copy <id>",
-      "delete only this old copy, unless it is the last",
+      "delete only this old copy or standby copy, unless it is the last",
     ),
     ({ copy }) =>
       copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },
@@ -148,7 +151,7 @@ function restoreCommand(add: (usage: string, text: string) => Command): Command 
       "with 'pointInTime': a time with its zone, such as 2027-01-05T14:03:00Z",
     )
     .option("--snapshot <id>", "a snapshot that 'covey volumes why' lists")
-    .option("--copy <id>", "an old copy that 'covey volumes why' lists");
+    .option("--copy <id>", "an old copy or the standby copy that 'covey volumes why' lists");
 }
 
 const sources = ["backup", "time", "snapshot", "copy"] as const;

@@ -19,6 +19,7 @@ import { renewed } from "./replacement";
 import { broughtBack, requestRestore, withOldCopies } from "./restore";
 import { hasData } from "./rules";
 import { withSnapshot } from "./snapshots";
+import { readyStandby, takenOverWith, withoutStandby } from "./takeover";
 import { withMemberSetBack } from "./turns";
 
 interface Subject {
@@ -51,7 +52,7 @@ export function act(
   if (asked.action === "restore-time")
     return [requestRestore(registry, account, volume, { backup: "", time: asked.time })];
   if (asked.action === "drill") return [requestDrill(registry, account, volume)];
-  if (asked.action === "restore-copy") return [restoreCopy(subject, asked.id)];
+  if (asked.action === "restore-copy") return restoreAnyCopy(subject, asked.id);
   if (asked.action === "move")
     return requestMove(registry, account, {
       volume,
@@ -128,9 +129,11 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
     });
   },
   "delete-copy"(subject, id) {
-    const { volume, member } = subject;
-    const copy = named(subject, "old copy", member.old, id);
-    if (!copy.discard && !hasOtherData(subject))
+    const { registry, volume, member } = subject;
+    const isStandby = member.standby?.id === id;
+    if (isStandby && hasOtherData(subject)) return withoutStandby(registry, member, false);
+    const copy = isStandby ? undefined : named(subject, "old copy", member.old, id);
+    if (!copy || (!copy.discard && !hasOtherData(subject)))
       throw refusal(
         subject,
         `has no other data that is known to work, so that copy may be the last: restore it first, or destroy the volume and run 'covey volumes rm ${volume.name}'`,
@@ -147,6 +150,13 @@ function hasOtherData({ registry, volume: { states } }: Subject): boolean {
   const isThere = ({ copy, problem }: Member): boolean =>
     copy !== undefined && problem === undefined && registry.master.isAttached(copy.node);
   return !states[0]?.leads && states.some((one) => hasData(one) && isThere(one));
+}
+
+function restoreAnyCopy(subject: Subject, id: string): Volume[] {
+  const { registry, volume, member } = subject;
+  if (member.standby?.id !== id) return [restoreCopy(subject, id)];
+  if (readyStandby(registry, member)) return takenOverWith(registry, volume.name);
+  throw refusal(subject, `cannot use that standby copy: see 'covey volumes why ${volume.name}'`);
 }
 
 /** The old copy of a member that was replaced comes back alone. Others come back with their group. */

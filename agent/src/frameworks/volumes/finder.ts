@@ -13,6 +13,7 @@ import {
 import { tolerate } from "../kit/unexpected";
 import type { Registry } from "./registry";
 import { copyOf, type Found } from "./search";
+import { hasSource } from "./standby-plan";
 
 export class Finder {
   /** By node: the volumes of which it has copies that no record has taken. undefined: not searched. */
@@ -50,7 +51,7 @@ export class Finder {
     const answer = await registry.order(node, { kind: "find", volume: undefined });
     const left: string[] = [];
     for (const copy of answer.kind === "found" ? answer.copies : []) {
-      if (copy.role === "partial" || known.has(copy.id)) continue;
+      if ((copy.role === "partial" && !copy.standby) || known.has(copy.id)) continue;
       await registry.update(() => {
         if (recordedCopies(registry.volumes.values()).has(copy.id)) return [];
         const next = this.withFound({ ...copy, node });
@@ -75,19 +76,12 @@ export class Finder {
     if (!volume) return undefined;
     const member = volume.states[found.member] ?? freshMember;
     const isOwn = found.uid === volume.uid && found.role === "current";
-    // If the store was set back, the member's own loop changes to the newer copy.
-    if (
-      isOwn &&
-      member.copy &&
-      found.epoch > member.epoch &&
-      !this.isHeld(volume.name, found.member)
-    )
-      return undefined;
+    if (this.isAhead(volume, member, found)) return undefined;
     const isAwaited = isOwn ? !member.copy && !member.fresh : takesAnyData(volume, found);
     const raised = { ...member, epoch: Math.max(member.epoch, found.epoch) };
     const next = isAwaited
       ? mounted(raised, found)
-      : advanced(raised, { old: [...member.old, oldCopyOf(volume, found)] });
+      : advanced(raised, { old: [...member.old, this.strayOf(volume, member, found)] });
     const length = Math.max(volume.states.length, found.member + 1);
     const states = Array.from({ length }, (_, number) => volume.states[number] ?? freshMember);
     return {
@@ -95,6 +89,24 @@ export class Finder {
       uid: isAwaited ? found.uid : volume.uid,
       states: states.with(found.member, next),
     };
+  }
+
+  /**
+   * If the store was set back, the member's own loop changes to the newer copy. It finds that by its
+   * higher epoch, so a standby copy must not raise the member's first.
+   */
+  private isAhead({ name, uid }: Volume, { copy, epoch }: Member, found: Found): boolean {
+    const isOfLine = found.uid === uid && (found.role === "current" || found.standby !== undefined);
+    return (
+      isOfLine && copy !== undefined && found.epoch > epoch && !this.isHeld(name, found.member)
+    );
+  }
+
+  /** A standby copy that no record knows stays only if it may be the last of its data. */
+  private strayOf(volume: Volume, member: Member, found: Found): OldCopy {
+    const isSpare = found.uid === volume.uid && hasSource(this.registry, member);
+    if (!found.standby || (found.standby.state && !isSpare)) return oldCopyOf(volume, found);
+    return { ...retired(copyOf(found), true), unreserved: true };
   }
 }
 

@@ -27,6 +27,16 @@ const metrics: readonly {
       Number((!doomed && (state === "lost" || state === "unreachable")) || problem !== undefined),
   },
   {
+    name: "covey_volume_standby_timestamp_seconds",
+    help: "The time of the state that its standby copy holds; absent while it has none that could take over.",
+    read: (_, { standby }) => standby?.copy && Math.floor(standby.copy.atMs / 1000),
+  },
+  {
+    name: "covey_volume_standby_interval_seconds",
+    help: "The present time from one update of its standby copy to the next.",
+    read: (_, { standby }) => standby?.copy && standby.everyMs / 1000,
+  },
+  {
     name: "covey_volume_last_backup_timestamp_seconds",
     help: "When its last backup was read back; 0 before the first.",
     read: ({ spec, lastBackupMs = 0 }) => spec.backup && Math.round(lastBackupMs / 1000),

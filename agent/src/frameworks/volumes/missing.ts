@@ -5,6 +5,7 @@ import type { Pass, Step } from "./pass";
 import { isWanted, renewed } from "./replacement";
 import { hasData } from "./rules";
 import { findOn } from "./search";
+import { completeStandby } from "./takeover";
 
 /** No order concerns a sealed old copy, so its node is asked for it this often. */
 const oldEveryMs = 20_000;
@@ -39,6 +40,7 @@ async function inspected<C extends Copy>(pass: Pass, copy: C): Promise<C> {
     tolerate(pass.registry.host, "looking for a copy"),
   );
   if (!found) return copy;
+  (pass.memory.roots ??= new Map()).set(copy.node, found.root);
   const exists = found.copies.some(({ id, mark }) => id === copy.id && mark === copy.mark);
   const cause = found.hidden?.includes(copy.id) === false ? "erased" : "hidden";
   const missing = exists ? undefined : cause;
@@ -77,14 +79,18 @@ function withoutErased(member: Member): Member | undefined {
 export function explainMissing({
   volume: { name, members, backup },
   number,
-  member: { copy },
+  member,
 }: Pick<Pass, "volume" | "number" | "member">): string | undefined {
+  const { copy } = member;
   if (!copy?.missing) return undefined;
   const isErased = copy.missing === "erased";
   const replace = `'covey volumes replace ${name}${members > 1 ? ` --member ${number}` : ""}'`;
   const ways = [
     ...(isErased ? [] : ["mount the disk that holds it"]),
     ...(isErased && members > 1 ? ["wait until the other members are healthy"] : []),
+    ...[completeStandby(member) ?? []]
+      .flat()
+      .map(({ id }) => `use its standby copy by 'covey volumes restore ${name} --copy ${id}'`),
     ...(backup ? [`restore the volume by 'covey volumes restore ${name} --backup latest'`] : []),
     `let it start empty by ${replace}`,
   ];

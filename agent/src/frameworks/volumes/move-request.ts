@@ -3,6 +3,8 @@ import { explainShortage, noResources } from "../../model/sharing/resources";
 import type { TaskSpec } from "../../model/task/task";
 import {
   advanced,
+  type Copy,
+  freshMember,
   isSwitched,
   localMiB,
   titleOf,
@@ -15,6 +17,7 @@ import { listRefusals } from "../kit/refusals";
 import { explainHome } from "../kit/volume-places";
 import type { DiskAccount } from "./disk-account";
 import { type Registry, withMember } from "./registry";
+import { readyStandby } from "./takeover";
 
 interface Request {
   readonly volume: Volume;
@@ -31,7 +34,8 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
   if (move && !isSwitched(move) && (to ?? move.other.node) === move.other.node) return [];
   if (isConversion(request)) return [converted(registry, account, request)];
   const { volumes, services } = companionsOf(registry, volume);
-  const target = to === from ? undefined : chooseTarget(account, request, { volumes, services });
+  const target =
+    to === from ? undefined : chooseTarget(registry, account, request, { volumes, services });
   const group = registry.host.random.hex(4);
   return volumes.flatMap((one) => {
     const before = one.states[number];
@@ -40,13 +44,26 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
     const next =
       target === undefined
         ? undefined
-        : ({ phase: "copying", group, other: registry.newCopy(one, target) } as const);
+        : ({ phase: "copying", group, other: targetCopy(registry, one, number, target) } as const);
     return withMember(
       one,
       number,
       advanced(withoutMove(before), { move: next, givenUp: undefined }),
     );
   });
+}
+
+/** A standby copy lacks only the last changes. One that fails to follow might fail the move too. */
+function targetCopy(registry: Registry, volume: Volume, number: number, node: string): Copy {
+  const { standby } = readyStandby(registry, volume.states[number] ?? freshMember) ?? {};
+  const { id = "", sizeMiB, mark, form, held } = standby ?? {};
+  const isFit =
+    standby?.node === node &&
+    sizeMiB === volume.sizeMiB &&
+    [form, "auto"].includes(volume.form) &&
+    !held &&
+    registry.standbys.get(id)?.failure === undefined;
+  return isFit ? { id, node, sizeMiB, mark, form, snapshots: [] } : registry.newCopy(volume, node);
 }
 
 /** Whether the data changes its storage, and not its node. Throws ControlError if it can change neither. */
@@ -109,7 +126,9 @@ export function mountedTogether<User extends Pick<TaskSpec, "volumes">>(
   };
 }
 
+/** Prefers the node of the standby copy, and then the one with the most free disk. */
 function chooseTarget(
+  registry: Registry,
   account: DiskAccount,
   { volume, number, from, to }: Request,
   { volumes, services }: ReturnType<typeof companionsOf>,
@@ -145,7 +164,9 @@ function chooseTarget(
       ];
       return { node: one.node, rule: "volume", message: reasons.find(Boolean) ?? "" };
     });
-  const best = judged.find(({ message }) => message === "");
+  const fitting = judged.filter(({ message }) => message === "");
+  const { standby } = readyStandby(registry, volume.states[number] ?? freshMember) ?? {};
+  const best = fitting.find(({ node }) => node === standby?.node) ?? fitting[0];
   if (best) return best.node;
   const why =
     listRefusals(judged) || `no ${to === undefined ? "other node" : `node '${to}'`} takes tasks`;

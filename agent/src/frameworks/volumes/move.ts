@@ -8,6 +8,7 @@ import {
   isSwitched,
   type Member,
   type Move,
+  movesToStandby,
   retired,
   withoutMove,
 } from "../../model/volume/record";
@@ -72,7 +73,9 @@ const phases: Record<Move["phase"], Phase> = {
     );
     const { registry, volume, number, member } = pass;
     const switched = { ...move, phase: "switched", other: copy } as const;
-    if (move.snapshot === undefined) return advanced(member, { copy: move.other, move: switched });
+    const standby = movesToStandby(member) ? undefined : member.standby;
+    if (move.snapshot === undefined)
+      return advanced(member, { copy: move.other, move: switched, standby });
     const ended = volume.members === 1 ? endedTurn(registry.host, volume) : undefined;
     const next = advanced(member, { copy: move.other, move: { ...switched, ended } });
     await pass.store(withMemberSetBack(registry, withMember(volume, number, next), number));

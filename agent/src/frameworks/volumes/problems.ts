@@ -63,11 +63,25 @@ function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {
   return [{ cause: "other-data", severity: "error", message }];
 }
 
+function standbyProblems({ standby, takeover }: VolumeMemberView): Found[] {
+  const { isOld, copy, failure = "its updates do not end" } = standby ?? {};
+  const state = copy
+    ? `its standby copy on node ${copy.node} is from ${formatTime(copy.atMs)}`
+    : "its standby copy is not complete";
+  const found: Found[] = [];
+  if (isOld)
+    found.push({ cause: "standby-old", severity: "warning", message: `${state}: ${failure}` });
+  if (takeover?.newerData)
+    found.push({ cause: "newer-data", severity: "warning", message: takeover.newerData });
+  return found;
+}
+
 function memberProblems({ spec, doomed }: VolumeView, member: VolumeMemberView): Found[] {
   const { state, summary, problem, full, usedMiB = 0 } = member;
   const found = otherData(spec.name, member);
   if (state === "lost" || state === "unreachable")
     return doomed ? [] : [{ cause: state, severity: "error", message: summary }, ...found];
+  found.push(...standbyProblems(member));
   if (problem !== undefined) found.push({ cause: "stuck", severity: "error", message: problem });
   if (full !== undefined) found.push({ cause: "full", severity: "error", message: full });
   else if (usedMiB >= spec.sizeMiB * nearlyFull)

@@ -10,6 +10,7 @@ import {
 import { jobsOf, type VolumeSpec } from "../../model/volume/volume";
 import type { Registry } from "./registry";
 import { emptied } from "./restore";
+import { withoutStandby } from "./takeover";
 
 /**
  * The record of `source` under the new name. If the new name has a record already, its own data
@@ -25,7 +26,7 @@ export function takenOver(
   const states = source.states.map((member) => renamed(member, source.name, spec.name));
   const taken = { ...source, name: spec.name, formerNames, states };
   if (!own) return taken;
-  const given = emptied(registry, own);
+  const given = emptied(registry, own).map((member) => withoutStandby(registry, member));
   const merged = Array.from({ length: Math.max(states.length, given.length) }, (_, number) => {
     const [member = freshMember, { epoch, old } = freshMember] = [states[number], given[number]];
     return {

@@ -18,13 +18,14 @@ import type { Pass, Step } from "./pass";
 import { isInstance, withMember } from "./registry";
 import { restoredInPlace } from "./restore";
 import { findOn } from "./search";
+import { completeStandby } from "./takeover";
 
 /** The member starts empty. Its data stays as an old copy. */
 export function renewed(member: Member): Member {
   return advanced(withoutCopy(member), { fresh: true, restore: undefined });
 }
 
-/** Only a member that others replicate is replaced after a time. Any other volume waits for its node. */
+/** Only a member that others replicate is replaced after a time. Any other volume waits for its node, or for its standby copy. */
 export const replace: Step = (pass) => {
   const { member, volume, number, registry } = pass;
   const { copy } = member;
@@ -32,7 +33,7 @@ export const replace: Step = (pass) => {
   const isOverdue = pass.hasLasted("away", isAway && !isAwaited(pass), volume.replaceAfterMs);
   const isGone = copy !== undefined && registry.isGone(copy.node);
   const isDue = isAway && isWanted(pass) && (isGone || isOverdue);
-  if (isDue && isGone && volume.onNodeGone === "restore")
+  if (isDue && isGone && volume.onNodeGone === "restore" && !completeStandby(member))
     return restoredInPlace(registry, volume, { backup: "latest" }).states[number];
   return handOver(pass, isDue && registry.canSpare(volume, number));
 };

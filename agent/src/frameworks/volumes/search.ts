@@ -30,9 +30,9 @@ export async function findOn(
   const order = { kind: "find", volume: formerNames ? undefined : name, adopt } as const;
   // A node does not answer a master that it does not know yet. Clients then ask again.
   const answer = await registry.order(node, order, "recovering");
-  const { copies = [], adoptable = false, hidden } = answer.kind === "found" ? answer : {};
+  const { copies = [], adoptable = false, hidden, root } = answer.kind === "found" ? answer : {};
   const names = [name, ...(formerNames ?? [])];
-  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable, hidden };
+  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable, hidden, root };
 }
 
 /** Asks all attached nodes. The copy with the highest epoch comes first. */
@@ -159,7 +159,8 @@ export async function newerOnNodes({
     member.copy?.id === found.id ? { ...member.copy, ...mountsOfBoth(member.copy, found) } : found;
   const epoch = Math.max(...own.map((one) => one.epoch)) + 1;
   const turn = number === 0 && newTurn(registry.host, volume);
-  return { epoch, copy, claims: newer.claims, old, restoreId: member.restoreId, ...turn };
+  const standby = member.standby?.id === found.id ? undefined : member.standby;
+  return { epoch, copy, claims: newer.claims, old, standby, restoreId: member.restoreId, ...turn };
 }
 
 /** A stored mount that no node has named may still write, so it stays until it is locked out. */

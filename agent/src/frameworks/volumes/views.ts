@@ -23,7 +23,9 @@ import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
 import type { Registry } from "./registry";
 import { outgoingTasks } from "./restore";
+import { viewStandby, viewTakeover } from "./standby-view";
 import { missingStorageOf } from "./storages";
+import { completeStandby } from "./takeover";
 
 interface Seen {
   readonly registry: Registry;
@@ -90,6 +92,8 @@ function viewMember(seen: Seen): VolumeMemberView {
     move: move?.phase,
     staging: isStaging(seen.member) || undefined,
     oldCopies: oldCopiesOf(seen.member),
+    standby: viewStandby(seen.registry, seen.volume, seen.number),
+    takeover: viewTakeover(seen.registry, seen.volume, seen.member, seen.memory),
   };
 }
 
@@ -143,7 +147,8 @@ function stateOf(seen: Seen): Said {
   if (away) return away;
   if (!copy.mark) return ["making", `it is being made on node ${copy.node}`];
   if (restore && !volume.removed) return ["restoring", `${workOf(restore)} it`];
-  return move ? ["moving", moveSentences[move.phase](placeOf(move.other))] : useState(seen);
+  if (move) return ["moving", moveSentences[move.phase](placeOf(move.other))];
+  return leavingState(seen) ?? useState(seen);
 }
 
 function placeOf({ node, storage }: Copy): string {
@@ -167,10 +172,28 @@ function lockOutState({ registry, volume, number }: Seen, copy: Copy): Said | un
 }
 
 function awayState(seen: Seen, { node }: Copy): Said | undefined {
-  if (seen.registry.master.isAttached(node)) return undefined;
+  const { registry, volume, member } = seen;
+  if (registry.master.isAttached(node)) return undefined;
+  const standby = volume.removed ? undefined : completeStandby(member);
+  if (standby) return standbyState(seen, node, standby.node);
   return seen.registry.isGone(node)
     ? ["lost", `node ${node} was declared gone: bring it back, or ${waysOut(seen)}`]
     : ["unreachable", `it waits for node ${node}: bring that back, or ${waysOut(seen)}`];
+}
+
+function standbyState(seen: Seen, node: string, second: string): Said {
+  const { registry } = seen;
+  const copy = `its standby copy on node ${second}`;
+  if (!registry.master.isAttached(second))
+    return [
+      registry.isGone(node) ? "lost" : "unreachable",
+      `it waits for node ${node}, or for ${copy}: bring one of them back, or ${waysOut(seen)}`,
+    ];
+  if (registry.isGone(node)) return ["restoring", `${copy} takes over`];
+  return [
+    "unreachable",
+    `it waits for node ${node}: bring that back, or power it off and run 'covey forget ${node}', so that ${copy} takes over`,
+  ];
 }
 
 function waysOut({ volume, number, member }: Seen): string {
@@ -198,6 +221,13 @@ const moveSentences: Record<Move["phase"], (other: string) => string> = {
   switched: (from) => `its service starts; the data on ${from} is kept meanwhile`,
   started: (from) => `the data on ${from} is kept until its service has proved healthy`,
 };
+
+/** A destroy may remove the nodes next, so it waits until they have removed the standby copy. */
+function leavingState({ registry, volume, member: { standby, old } }: Seen): Said | undefined {
+  const { node } = standby ?? old.find(({ unreserved }) => unreserved) ?? {};
+  if (!volume.removed || node === undefined || !registry.master.isAttached(node)) return undefined;
+  return ["releasing", `it waits until node ${node} has removed its standby copy`];
+}
 
 function useState({ registry, volume, number, member: { claims }, memory }: Seen): Said {
   // A destroy waits for "releasing" but not for "claimed", and may ask before the next pass.

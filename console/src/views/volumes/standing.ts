@@ -29,9 +29,16 @@ export function memberStanding(member: VolumeMemberView, sizeMiB: number): Volum
   if (usual.tone === "bad") return usual;
   if (problem !== undefined) return { tone: "bad", label: "Stuck", summary: problem };
   if (member.full !== undefined) return { tone: "bad", label: "Full", summary: member.full };
-  if (usedMiB < sizeMiB * nearlyFull) return usual;
+  if (usedMiB < sizeMiB * nearlyFull) return standbyStanding(member) ?? usual;
   const full = `it is ${formatPercent(usedMiB / sizeMiB)} full: give it a larger size`;
   return { tone: "warn", label: "Nearly full", summary: full };
+}
+
+function standbyStanding({ standby, takeover }: VolumeMemberView): VolumeStanding | undefined {
+  if (takeover?.newerData)
+    return { tone: "warn", label: "Newer data", summary: takeover.newerData };
+  const summary = `its standby copy is old: ${standby?.failure ?? "its updates do not end"}`;
+  return standby?.isOld && { tone: "warn", label: "Standby old", summary };
 }
 
 /** The worst standing among its members, its backup, its drill and its storage. */

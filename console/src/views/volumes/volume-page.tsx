@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { formatDuration } from "../../contract";
 import { post, v1 } from "../../live/api";
 import { live } from "../../live/cluster";
 import { volumeCall } from "../../program/calls";
@@ -16,7 +17,7 @@ import { RelativeTime } from "../../ui/time";
 import { NodeLink } from "../tasks/task-links";
 import { Backups } from "./backups";
 import { memberStanding, nearlyFull, storageStandings, volumeStanding } from "./standing";
-import { Fullness, type MemberProps, Users } from "./volume-parts";
+import { Fullness, type MemberProps, Standby, Users } from "./volume-parts";
 
 const list = { label: "Volumes", href: links.volumes };
 
@@ -30,6 +31,7 @@ const columns: readonly Column<MemberProps>[] = [
   { title: "Form", cell: ({ member }) => member.storage ?? member.form ?? "–" },
   { title: "Used", cell: (row) => <Fullness {...row} /> },
   { title: "Mounted by", cell: (row) => <Users {...row} /> },
+  { title: "Standby copy", kind: "prose", cell: (row) => <StandbyTerms {...row} /> },
   { title: "Snapshots", kind: "prose", cell: (row) => <Snapshots {...row} /> },
   { title: "Actions", kind: "actions", cell: (row) => <TakeSnapshot {...row} /> },
 ];
@@ -81,6 +83,18 @@ export function VolumePage({ name }: { readonly name: string }): VNode {
         </Section>
       </div>
     </Page>
+  );
+}
+
+function StandbyTerms({ member }: MemberProps): VNode {
+  const { reason, slowed, everyMs = 0 } = member.standby ?? {};
+  const why = slowed && `it is updated every ${formatDuration(everyMs)}, because ${slowed}`;
+  const note = reason ?? why;
+  return (
+    <>
+      <Standby member={member} />
+      {note && <span class="second-line">{sentence(note)}</span>}
+    </>
   );
 }
 

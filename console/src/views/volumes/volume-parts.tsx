@@ -6,6 +6,7 @@ import { formatSize } from "../../text/amounts";
 import { Meter } from "../../ui/meter";
 import { RelativeTime } from "../../ui/time";
 import { taskTitle } from "../tasks/standing";
+import { NodeLink } from "../tasks/task-links";
 import { nearlyFull } from "./standing";
 
 export interface MemberProps {
@@ -34,6 +35,16 @@ export function Users({ member: { tasks } }: MemberProps): VNode {
         return <a href={links.task(id)}>{task ? taskTitle(task) : id}</a>;
       })}
     </span>
+  );
+}
+
+/** The node of the standby copy, and the time of its state. */
+export function Standby({ member: { standby } }: Pick<MemberProps, "member">): VNode {
+  if (!standby?.copy) return <span class="quiet">none</span>;
+  return (
+    <>
+      <NodeLink name={standby.copy.node} />, <RelativeTime atMs={standby.copy.atMs} />
+    </>
   );
 }
 

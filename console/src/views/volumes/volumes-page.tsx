@@ -10,7 +10,14 @@ import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { NodeLink } from "../tasks/task-links";
 import { volumeStanding } from "./standing";
-import { Fullness, LastBackup, LastRestore, type MemberProps, Users } from "./volume-parts";
+import {
+  Fullness,
+  LastBackup,
+  LastRestore,
+  type MemberProps,
+  Standby,
+  Users,
+} from "./volume-parts";
 
 const columns: readonly Column<MemberProps>[] = [
   {
@@ -28,6 +35,7 @@ const columns: readonly Column<MemberProps>[] = [
   { title: "Node", cell: ({ member }) => <NodeLink name={member.node} /> },
   { title: "Used", cell: (row) => <Fullness {...row} /> },
   { title: "Mounted by", cell: (row) => <Users {...row} /> },
+  { title: "Standby copy", cell: (row) => <Standby {...row} /> },
   { title: "Backup read back", cell: ({ volume }) => <LastBackup volume={volume} /> },
   { title: "Restore worked", cell: ({ volume }) => <LastRestore volume={volume} /> },
 ];

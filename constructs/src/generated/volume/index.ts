@@ -61,7 +61,7 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly onDestroy?: string;
   /**
-  * `restore`: when its node is declared gone, the volume starts elsewhere with its newest backup.
+  * `restore`: when its node is declared gone, a volume without a standby copy starts elsewhere with its newest backup.
   */
   readonly onNodeGone?: string;
   /**
@@ -96,6 +96,14 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   * Regular snapshots on the volume's own node. They undo mistakes, but are lost with the node.
   */
   readonly snapshots?: VolumeSnapshots;
+  /**
+  * Keeps a copy on a second node, which becomes the volume when its own node is declared gone. A volume with several members or a `storage` has none. Default: true.
+  */
+  readonly standby?: boolean | cdktf.IResolvable;
+  /**
+  * Time from one update of the standby copy to the next. It grows if an update pauses the volume's tasks for over 0.2 s. Default: 30 s.
+  */
+  readonly standbyEveryMs?: number;
   /**
   * A new volume may start empty although it takes the place of another, or its repository has backups under its name.
   */
@@ -1699,6 +1707,8 @@ export class Volume extends cdktf.TerraformResource {
     this._sharedWith = config.sharedWith;
     this._sizeMib = config.sizeMib;
     this._snapshots.internalValue = config.snapshots;
+    this._standby = config.standby;
+    this._standbyEveryMs = config.standbyEveryMs;
     this._startEmpty = config.startEmpty;
     this._storage = config.storage;
     this._withoutBackup = config.withoutBackup;
@@ -2061,6 +2071,38 @@ export class Volume extends cdktf.TerraformResource {
     return this._snapshots.internalValue;
   }
 
+  // standby - computed: false, optional: true, required: false
+  private _standby?: boolean | cdktf.IResolvable;
+  public get standby() {
+    return this.getBooleanAttribute('standby');
+  }
+  public set standby(value: boolean | cdktf.IResolvable) {
+    this._standby = value;
+  }
+  public resetStandby() {
+    this._standby = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get standbyInput() {
+    return this._standby;
+  }
+
+  // standby_every_ms - computed: false, optional: true, required: false
+  private _standbyEveryMs?: number;
+  public get standbyEveryMs() {
+    return this.getNumberAttribute('standby_every_ms');
+  }
+  public set standbyEveryMs(value: number) {
+    this._standbyEveryMs = value;
+  }
+  public resetStandbyEveryMs() {
+    this._standbyEveryMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get standbyEveryMsInput() {
+    return this._standbyEveryMs;
+  }
+
   // start_empty - computed: false, optional: true, required: false
   private _startEmpty?: boolean | cdktf.IResolvable;
   public get startEmpty() {
@@ -2142,6 +2184,8 @@ export class Volume extends cdktf.TerraformResource {
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
       snapshots: volumeSnapshotsToTerraform(this._snapshots.internalValue),
+      standby: cdktf.booleanToTerraform(this._standby),
+      standby_every_ms: cdktf.numberToTerraform(this._standbyEveryMs),
       start_empty: cdktf.booleanToTerraform(this._startEmpty),
       storage: cdktf.stringToTerraform(this._storage),
       without_backup: cdktf.booleanToTerraform(this._withoutBackup),
@@ -2281,6 +2325,18 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "VolumeSnapshots",
+      },
+      standby: {
+        value: cdktf.booleanToHclTerraform(this._standby),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
+      standby_every_ms: {
+        value: cdktf.numberToHclTerraform(this._standbyEveryMs),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       start_empty: {
         value: cdktf.booleanToHclTerraform(this._startEmpty),
