@@ -1,4 +1,4 @@
-/** Volumes under all faults of the cluster's simulation, while people move, restore, drill, update and drain. */
+/** Volumes under all faults of the cluster's simulation, while people move, restore, drill, update, drain and forget. */
 import type { VolumeAction } from "../../src/contract/index";
 import { applyFault, type Fault, mend, planFaults } from "./chaos-faults";
 import type { ChaosOutcome } from "./chaos-run";
@@ -32,6 +32,18 @@ function restoring(name: string, action: VolumeAction): Wish {
   return async (cluster) => {
     if (cluster.member(name).state !== "claimed") return;
     await cluster.volumes.actOnVolume(name, action);
+  };
+}
+
+/** A person powers the volume's node off, and forgets it. */
+function givingUp(name: string): Wish {
+  return async (cluster) => {
+    const { world } = cluster;
+    const { node = "", standby } = cluster.member(name);
+    if (!standby?.copy) return;
+    world.powerOff(node);
+    cluster.rules.forgotten.add(node);
+    await world.masterControl().forget(node);
   };
 }
 
@@ -69,6 +81,8 @@ const wishes: readonly Wish[] = [
         world.services().putService({ ...spec, image: node, ...(side.length % 2 === 1 && asking) }),
   ),
   ({ world }, { node }) => world.masterControl().drain(node, 3000),
+  ({ volumes }) => volumes.actOnVolume("log", { action: "move" }),
+  ...["data", "spool"].map(givingUp),
 ];
 
 export async function runVolumeChaos(

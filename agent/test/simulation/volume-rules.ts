@@ -4,13 +4,19 @@
  */
 import { storedVolumes } from "../../src/frameworks/kit/volume-places";
 import { taskLabels } from "../../src/model/task/task-labels";
-import type { VolumeOrder } from "../../src/model/volume/order";
-import { copiesOf, type Member, recordedCopies } from "../../src/model/volume/record";
+import type { LocalCopy, VolumeOrder } from "../../src/model/volume/order";
+import {
+  copiesOf,
+  type Member,
+  recordedCopies,
+  reservingCopies,
+} from "../../src/model/volume/record";
 import { runVariables } from "../../src/model/volume/run-variables";
 import { MemoryStorage } from "../fakes/memory-storage";
 import type { Machine } from "./cluster-machine";
 import type { ClusterWorld } from "./cluster-world";
 import { RestoreRules } from "./restore-rules";
+import { StandbyRules } from "./standby-rules";
 
 const writeEveryMs = 1400;
 const jobTakesMs = 2000;
@@ -34,6 +40,11 @@ function isAbandoned({ copy, old }: Member, source: string): boolean {
   return left !== undefined && !left.discard && left.restoreId === undefined && !copy?.mark;
 }
 
+/** A forgotten node gets no order to remove these records. They hold no data that counts. */
+function isLeftBehind({ storage, role, standby }: LocalCopy): boolean {
+  return storage !== undefined || (role === "partial" && !standby);
+}
+
 export class VolumeRules {
   readonly broken: string[] = [];
   /** By `VOLUME/MEMBER`: the rows that were confirmed, and the copy that got them. */
@@ -46,7 +57,10 @@ export class VolumeRules {
   readonly givenUp = new Set<string>();
   /** `VOLUME/MEMBER` of the members that an operator has replaced. */
   readonly replacedByHand = new Set<string>();
+  /** Nodes that an operator has declared gone. */
+  readonly forgotten = new Set<string>();
   readonly restores = new RestoreRules(this.broken, (name) => this.volumes().get(name));
+  readonly standbys = new StandbyRules(this.broken, () => this.world.clock.wallMs());
   readonly storage = new MemoryStorage();
   /** The test writes the data itself, and ends the jobs. */
   hasOwnPrograms = false;
@@ -72,6 +86,7 @@ export class VolumeRules {
     const tick = (): void => {
       this.write();
       this.checkGivenUp();
+      this.standbys.checkDisks([...world.machines.values()]);
       world.clock.after(writeEveryMs, tick);
     };
     tick();
@@ -89,6 +104,7 @@ export class VolumeRules {
   /** A late order of an earlier epoch is no new act. */
   ordered(order: VolumeOrder): void {
     if (order.kind !== "hold") return;
+    this.standbys.stored(this.volumes().values(), () => this.uses());
     const member = this.members().find((one) => copiesOf(one).some(({ id }) => id === order.copy));
     for (const { task } of order.claims.filter(({ releasing }) => !releasing)) {
       const claims = [...(member?.claims ?? []), ...(member?.staged?.claims ?? [])];
@@ -110,12 +126,14 @@ export class VolumeRules {
       const copies = all.filter(({ node, storage }) => node === name && storage === undefined);
       const mounted = all.filter(({ mounts }) => mounts?.some(({ node }) => node === name));
       const reservedMiB = this.world.store.state.reserved?.[name]?.portions[0]?.diskMiB ?? 0;
-      const presentMiB = copies
-        .filter(({ id }) => volumes.records.has(id))
+      const presentMiB = members
+        .flatMap(reservingCopies)
+        .filter(({ id, node }) => node === name && volumes.records.has(id))
         .reduce((sum, one) => sum + one.sizeMiB, 0);
-      const stray = [...volumes.records.keys()].filter(
-        (id) => ![...copies, ...mounted].some((one) => one.id === id),
-      );
+      const stray = [...volumes.records.values()]
+        .filter((one) => !this.forgotten.has(name) || !isLeftBehind(one))
+        .map(({ id }) => id)
+        .filter((id) => ![...copies, ...mounted].some((one) => one.id === id));
       const found = [
         ...stray.map((id) => `the unknown copy ${id}`),
         ...(engine.paused.size > 0 ? ["a paused container"] : []),
@@ -197,7 +215,8 @@ export class VolumeRules {
 
   private stopped(task: string): void {
     for (const use of this.writing.get(task) ?? [])
-      if (!this.givenUp.has(use.volume)) this.restores.writerStops(use);
+      if (!this.givenUp.has(use.volume) && !this.standbys.replaced.has(use.source))
+        this.restores.writerStops(use);
     this.writing.delete(task);
   }
 
@@ -210,11 +229,17 @@ export class VolumeRules {
       this.confirmed.get(key),
     ];
     const isRestored = this.restores.writerStarts(use, rows);
-    if (before && rows !== before.rows && !isRestored && !this.mayLose(volume, before.source))
+    const isOther = this.standbys.writerStarts(use, rows, isRestored) || isRestored;
+    if (before && rows !== before.rows && !isOther && !this.mayLose(volume, before.source))
       this.broken.push(
         `rules 6, 7 and 12: ${task} finds ${rows} of the ${before.rows} rows of ${key}`,
       );
-    if (!this.isOld(source)) this.confirmed.set(key, { rows, source });
+    if (!this.isOld(source)) this.confirm(key, rows, source);
+  }
+
+  private confirm(key: string, rows: number, source: string): void {
+    this.confirmed.set(key, { rows, source });
+    this.standbys.confirmed(key, rows);
   }
 
   private refuseSecondWriter(use: Use): void {
@@ -268,7 +293,7 @@ export class VolumeRules {
       const data = this.dataOf(machine, source);
       const rows = (data.get(source) ?? NaN) + 1;
       data.set(source, rows);
-      if (this.confirmed.get(key)?.source === source) this.confirmed.set(key, { rows, source });
+      if (this.confirmed.get(key)?.source === source) this.confirm(key, rows, source);
     }
   }
 

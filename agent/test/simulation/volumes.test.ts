@@ -56,8 +56,8 @@ describe("a volume", () => {
     expect(cluster.member("data").node).toBeDefined();
   });
 
-  it("waits for its node, even one that was declared gone, and goes on when it is back", async () => {
-    const [home] = await deployed({ replaceAfterMs: 1000 });
+  it("without a standby copy waits for its node, even one that was declared gone, and goes on when it is back", async () => {
+    const [home] = await deployed({ replaceAfterMs: 1000, standby: false });
     world.powerOff(home);
     await cluster.pass(40_000);
     expect(cluster.member("data").state).toBe("unreachable");
@@ -102,8 +102,8 @@ describe("a volume", () => {
     expect([rules.uses(), copiesOn(home)]).toEqual([[], 0]);
   });
 
-  it("is restored when its node is gone, if it says so; the old copy can come back", async () => {
-    const [home] = await deployed({ backup, onNodeGone: "restore" });
+  it("without a standby copy is restored when its node is gone, if it says so; the old copy can come back", async () => {
+    const [home] = await deployed({ backup, onNodeGone: "restore", standby: false });
     rules.givenUp.add("data");
     world.powerOff(home);
     await cluster.pass(30_000);
@@ -294,7 +294,8 @@ it("leaves no record of a removed copy, whenever an order with a higher epoch ar
   const { clock, random } = world;
   const { volumes: disk, engine: containers, disk: files } = world.machine("n1");
   const driver = new MemoryDriver({ clock, disk, isFull: () => false } as never);
-  const keeper = new VolumeKeeper({ clock, random, driver, containers, disk: files });
+  const askSource = () => Promise.reject(new Error("it has no standby copy"));
+  const keeper = new VolumeKeeper({ clock, random, driver, containers, disk: files, askSource });
   for (let afterMs = 0; afterMs < 320; afterMs += 2) {
     const obey = (kind: string, epoch: number) =>
       void keeper.obey({ kind, epoch, copy: `c${afterMs}` } as never);

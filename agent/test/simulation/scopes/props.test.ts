@@ -149,7 +149,7 @@ const inside =
   scratch keepsFormer nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
   path responseHeaders users unavailablePage errorAlert
   schedule timeZone retries retryDelayMs timeoutMs startWithinMs missed missedWithinMs mayRepeat parallel keep
-  sizeMiB form access members names essential replaceAfterMs owner snapshots onNodeGone onDestroy deleteAfterMs
+  sizeMiB form access members names essential replaceAfterMs owner snapshots standby standbyEveryMs onNodeGone onDestroy deleteAfterMs
   provision.pull provision.secretAccess provision.secretEnv provision.files provision.registryAuth provision.secrets
   container.user container.readOnlyRoot container.capDrop container.shmMiB container.cpuHardLimit container.tmpfs
   container.marathonVariables container.extraHosts container.hostname container.aliases container.dnsSearch
