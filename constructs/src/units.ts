@@ -56,4 +56,5 @@ export const memberUnits: Units<MemberProps> = {
   memory: "size",
   replaceAfter: "time",
   deleteAfter: "time",
+  standby: { every: "time" },
 };

@@ -41,7 +41,7 @@ beforeAll(async () => {
       throw new Error("its disk is full");
     },
     Ask: () => new Promise<never>(() => undefined),
-    Round: () => ({ changes: [] }),
+    Round: () => Promise.resolve({ changes: [] }),
   });
   server = await startGrpc({ address, port: 0, services: [served], ...options });
 });
