@@ -149,6 +149,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly passwords: PasswordChanges;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
+  private gone: DesiredState["gone"];
 
   constructor(
     private readonly host: FrameworkHost,
@@ -353,7 +354,16 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (authoritative) void this.crashes.read();
     if (authoritative) this.retirement.look();
     if (authoritative) this.passwords.look();
+    if (state.gone !== this.gone) this.retryExclusive(state);
     return calls;
+  }
+
+  /** A new master refuses their launches until a missing node is declared gone, which fed their back-off. */
+  private retryExclusive({ gone, services }: DesiredState): void {
+    const isNews = Object.keys(gone ?? {}).some((node) => !this.gone?.[node]);
+    this.gone = gone;
+    for (const { name, exclusive } of isNews ? Object.values(services) : [])
+      if (exclusive) this.tell((at) => this.scheduler.tryAgain(name, at));
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
