@@ -95,6 +95,10 @@ export function newTerm(
       region: () => undefined,
       lastDesired: () => stored,
       members: () => members,
+      offices: () => ({
+        master: nodes[0]?.name ?? "",
+        voters: nodes.slice(0, 3).map(({ name }) => name),
+      }),
       mayAct: () => true,
     },
     (_, reason) => {

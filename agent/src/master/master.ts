@@ -33,11 +33,12 @@ import {
 import { principalsControl } from "./operations/principal-changes";
 import { changeRoles, deleteRole, putRole, readRole, readRoles } from "./operations/role-changes";
 import { chooseSuccessor } from "./operations/successor";
+import type { Offices } from "../ports/master-access";
 import { Term, type TermWorld } from "./term/term";
 import { readableVoters } from "./term/unread-values";
 import { type ElectorateDoor, VoterChanges } from "./operations/voter-changes";
 
-export interface MasterDependencies extends TermWorld {
+export interface MasterDependencies extends Omit<TermWorld, "offices"> {
   readonly gate: AgentGate;
   /** This node's name. */
   readonly self: string;
@@ -71,7 +72,8 @@ export class Master {
   /** Never starts a term twice. A running term is stopped first. */
   start(term: number): void {
     this.stop(`term ${term} begins`);
-    const current = new Term(term, this.deps, (higher, reason) => {
+    const world = { ...this.deps, offices: () => this.offices() };
+    const current = new Term(term, world, (higher, reason) => {
       if (this.current !== current) return;
       this.stop(reason);
       this.deps.onDeposed(higher, reason);
@@ -192,9 +194,12 @@ export class Master {
     return masterFigures({ kernel, members: this.deps.members(), uptimeMs, store });
   }
 
+  private offices(): Offices {
+    return { master: this.deps.self, voters: this.deps.electorate.current().voters };
+  }
+
   private nodes(): NodeView[] {
-    const { voters } = this.deps.electorate.current();
-    const offices = { master: this.deps.self, voters };
+    const offices = this.offices();
     return nodeViews(this.acted().kernel, this.deps.members(), offices, this.deps.clock.wallMs());
   }
 

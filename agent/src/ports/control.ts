@@ -152,8 +152,8 @@ export interface Admission {
 
 export type Recipe = Readonly<Record<"files" | "args", Readonly<Record<string, string>>>>;
 
-/** Whether the caller has the command's right for the thing with this name. */
-type Sees = (name: string) => boolean;
+/** Whether the caller has the command's right for the thing with this name. Default role: the rule's. */
+export type Sees = (name: string | undefined, role?: string) => boolean;
 
 /**
  * The right that a command needs in the framework's role. A principal with scopes can use only the
@@ -169,6 +169,8 @@ export interface CommandRule<Arguments extends unknown[], Answer> {
   about?(...given: Arguments): string;
   /** The command concerns all things, and this leaves the others' out of its answer. */
   only?(answer: Awaited<Answer>, sees: Sees): Awaited<Answer>;
+  /** The answer has things of other roles too, so `only` also applies to callers without scopes. */
+  readonly spansRoles?: true;
   /** Lets the admission judge the arguments. It returns other arguments if those must be judged later. */
   admitted?(admission: Admission, ...given: Arguments): Arguments | undefined;
   /** The answer for callers without the right, instead of a refusal. */

@@ -7,6 +7,11 @@ export interface LiveTask extends TaskRecord {
   readonly isBeingKilled: boolean;
 }
 
+export interface Offices {
+  readonly master: string;
+  readonly voters: readonly string[];
+}
+
 /** The access that only a framework inside the master has, beyond the scheduler interface. */
 export interface MasterAccess {
   /** A task of any framework. undefined: it has ended, or no attached agent has reported it. */
@@ -21,6 +26,8 @@ export interface MasterAccess {
   isAttached(node: string): boolean;
   /** Whether the master has given up waiting for the node's agent. One that restarts is not lost. */
   isLost(node: string): boolean;
+  /** The master's own node, and the voters that elect the next. */
+  offices(): Offices;
   /** As an operator does it. Throws ControlError. */
   reserve(node: string, change: ReservationChange): Promise<void>;
 }

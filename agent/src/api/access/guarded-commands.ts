@@ -1,6 +1,6 @@
 /** The commands of a built-in framework, as one caller may use them. */
 import { Semaphore } from "../../model/semaphore";
-import type { Admission, CommandedFramework, CommandRule } from "../../ports/control";
+import type { Admission, CommandedFramework, CommandRule, Sees } from "../../ports/control";
 import type { Access } from "./access";
 
 type Command = (...given: unknown[]) => unknown;
@@ -29,16 +29,16 @@ export function guardedCommands<Commands extends object>(
           if (rule.unseen) return rule.unseen();
           access.demand(right, role, rule.doing(...given), thing);
         }
-        if (!access.limits) return run(given);
+        if (!access.limits && !rule.spansRoles) return run(given);
         if (rule.admitted) return underQuota.run(() => Promise.resolve(run(given)));
-        return filtered(rule, run(given), (one) => access.may(right, role, one));
+        return filtered(rule, run(given), (one, its = role) => access.may(right, its, one));
       },
     ];
   });
   return Object.fromEntries(guarded) as Commands;
 }
 
-function filtered(rule: Rule, answer: unknown, sees: (name: string) => boolean): unknown {
+function filtered(rule: Rule, answer: unknown, sees: Sees): unknown {
   const filter = (whole: unknown): unknown => (rule.only ? rule.only(whole, sees) : whole);
   return answer instanceof Promise ? answer.then(filter) : filter(answer);
 }

@@ -98,6 +98,12 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     this.marks.task(task);
   }
 
+  /** The available nodes that have all of an own image. undefined: it is none, or they are not known yet. */
+  holdersOf(image: string): readonly string[] | undefined {
+    const { blobs } = this.records.versions.get(image) ?? {};
+    return blobs && this.copies.isSurveyed ? this.copies.holdersOf(blobs) : undefined;
+  }
+
   /** One sentence why an own image cannot run on the node. undefined: nothing is known against it. */
   explain(image: string, node: string): string | undefined {
     const info = ownImage(image) && this.host.master?.infoOf(node);

@@ -1,23 +1,25 @@
 import type { Supply } from "../../contract/index";
+import { grouped } from "../../model/groups";
 import type { Portion } from "../../model/sharing/portion";
 import { choosePortions, joinPortions, subtractPortions } from "../../model/sharing/portion";
 import { evenRank, withTasks } from "../../model/sharing/rank";
 import type { Resources } from "../../model/sharing/resources";
 import { noResources, sumResources } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
-import type { TaskPort } from "../../model/task/task";
+import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { rangePortsOf, taskPortions } from "../../model/task/task";
 import type { KnownTask } from "./known-task";
 import type { Need } from "./need";
 import type { NodeFacts } from "./node-facts";
 import { isForGood, leavingRefusal } from "./nodes";
-import type { Room } from "./placement";
+import type { PlacingTerms, Room } from "./placement";
 import { Placing, unranked } from "./placement";
 import type { QuotaRule } from "./quota-room";
 import { QuotaRoom } from "./quota-room";
 
-interface SpareRoom extends Room {
+export interface SpareRoom extends Room {
   portions: readonly Portion[];
+  tasks?: TaskSpec[];
 }
 
 interface Question {
@@ -34,15 +36,18 @@ interface Question {
   readonly explainHeldPort?: ((node: string) => string | undefined) | undefined;
 }
 
-interface Forecast {
+export interface Filled {
   /** How many of the new tasks have a place. */
   readonly placed: number;
-  /** The number of tasks on each node afterwards, including those that keep running. */
-  readonly nodes: Readonly<Record<string, number>>;
   /** Why each node takes no more; empty if all have a place, or a quota leaves none. */
   readonly refusals: readonly Refusal[];
   /** The quota that leaves no more; undefined: none does. */
   readonly quota: QuotaRule | undefined;
+}
+
+interface Forecast extends Filled {
+  /** The number of tasks on each node afterwards, including those that keep running. */
+  readonly nodes: Readonly<Record<string, number>>;
 }
 
 /**
@@ -50,52 +55,87 @@ interface Forecast {
  * Changes nothing.
  */
 export function forecast(question: Question): Forecast {
-  const { need, count: wanted, staying, going, supply: whole, facts, explainHeldPort } = question;
-  const supply = withoutLeaving(whole);
+  const { need, count: wanted, staying, going, supply, facts, explainHeldPort } = question;
   const perNode = new Map<string, number>();
   for (const { node } of staying) count(perNode, node);
-  const quota = new QuotaRoom(whole);
-  const offered = new Set(whole.nodes.map(({ node }) => node));
-  for (const one of going) quota.giveBack(taskPortions(one.spec), offered.has(one.node));
-  const placing = new Placing({
+  const spare = new SpareRooms(supply, going);
+  const terms = {
     need,
-    rooms: roomsOf(supply, going),
+    rooms: spare.rooms,
     facts,
     going,
     tasks: staying,
-    rankOf: (node) => withTasks(evenRank, perNode.get(node) ?? 0),
+    rankOf: (node: string) => withTasks(evenRank, perNode.get(node) ?? 0),
     explainHeldPort,
-  });
-  let placed = 0;
-  let refusals: readonly Refusal[] = [];
-  let stopped: QuotaRule | undefined;
-  while (placed < wanted) {
-    const placement = placing.next();
-    if (placement.kind === "refused") {
-      refusals = [...withReserved(placement.refusals, supply), ...supply.refusals];
-      break;
-    }
-    const { room, ports } = placement;
-    const amounts = amountsOf(need, ports);
-    const portions = choosePortions(room.portions, amounts);
-    const rule = quota.take(portions);
-    if (rule) {
-      // The quota would refuse all later tasks on this node too.
-      room.free = { ...noResources };
-      stopped = rule;
-      continue;
-    }
-    room.portions = subtractPortions(room.portions, portions);
-    count(perNode, room.node);
-    placing.fill(amounts);
-    placed++;
-  }
-  return {
-    placed,
-    nodes: Object.fromEntries([...perNode].sort(([a], [b]) => (a < b ? -1 : 1))),
-    refusals: stopped ? [] : refusals,
-    quota: stopped,
   };
+  const filled = spare.fill(terms, wanted, ({ node }) => count(perNode, node));
+  return {
+    ...filled,
+    nodes: Object.fromEntries([...perNode].sort(([a], [b]) => (a < b ? -1 : 1))),
+  };
+}
+
+/** A copy of the supply, which one forecast after the other may fill. */
+export class SpareRooms {
+  readonly rooms: readonly SpareRoom[];
+  private readonly supply: Supply;
+  private readonly quota: QuotaRoom;
+
+  /** `going`: tasks that end first, and leave their resources to the new ones. */
+  constructor(whole: Supply, going: readonly KnownTask[]) {
+    this.supply = withoutLeaving(whole);
+    this.rooms = roomsOf(this.supply, going);
+    this.quota = new QuotaRoom(whole);
+    const offered = new Set(whole.nodes.map(({ node }) => node));
+    for (const one of going) this.quota.giveBack(taskPortions(one.spec), offered.has(one.node));
+  }
+
+  /** Places equal tasks until one has no place. `terms.rooms` are some or all of `rooms`. */
+  fill(
+    terms: PlacingTerms<SpareRoom>,
+    wanted: number,
+    onPlaced: (room: SpareRoom, ports: readonly TaskPort[]) => void,
+  ): Filled {
+    const placing = new Placing(terms);
+    const closed = new Map<SpareRoom, SpareRoom["free"]>();
+    let placed = 0;
+    let refusals: readonly Refusal[] = [];
+    let quota: QuotaRule | undefined;
+    while (placed < wanted) {
+      const placement = placing.next();
+      if (placement.kind === "refused") {
+        refusals = [...withReserved(placement.refusals, this.supply), ...this.supply.refusals];
+        break;
+      }
+      const { room, ports } = placement;
+      const amounts = amountsOf(terms.need, ports);
+      const portions = choosePortions(room.portions, amounts);
+      const rule = this.quota.take(portions);
+      if (rule) {
+        // The quota would refuse all later tasks of this size on this node too.
+        closed.set(room, room.free);
+        room.free = { ...noResources };
+        quota = rule;
+        continue;
+      }
+      room.portions = subtractPortions(room.portions, portions);
+      placing.fill(amounts);
+      onPlaced(room, ports);
+      placed++;
+    }
+    for (const [room, free] of closed) room.free = free;
+    return { placed, refusals: quota ? [] : refusals, quota };
+  }
+
+  /** The supply without what has been filled. */
+  left(): Supply {
+    const portions = new Map(this.rooms.map((room) => [room.node, room.portions]));
+    const nodes = this.supply.nodes.map((one) => ({
+      ...one,
+      portions: portions.get(one.node) ?? [],
+    }));
+    return { ...this.supply, nodes, ...this.quota.rest() };
+  }
 }
 
 /** `role` in the words of the framework: `the services' role`. */
@@ -128,8 +168,9 @@ function withReserved(refusals: readonly Refusal[], { nodes }: Supply): readonly
 }
 
 function roomsOf({ nodes }: Supply, going: readonly KnownTask[]): SpareRoom[] {
+  const byNode = grouped(going, ({ node }) => node);
   return nodes.map(({ node, attributes, portions }): SpareRoom => {
-    const leaving = going.filter((one) => one.node === node);
+    const leaving = byNode.get(node) ?? [];
     const spare = joinPortions([...portions, ...leaving.flatMap((one) => taskPortions(one.spec))]);
     return {
       node,

@@ -36,6 +36,15 @@ export class QuotaRoom {
     return undefined;
   }
 
+  /** So much less is free beside the guarantees of other roles. */
+  owe(amounts: RoleAmounts): void {
+    this.change("guarantee", amounts, -1);
+  }
+
+  rest(): Pick<Supply, "underLimits" | "besideGuarantees"> {
+    return { underLimits: { ...this.left.limit }, besideGuarantees: { ...this.left.guarantee } };
+  }
+
   private change(rule: QuotaRule, by: RoleAmounts, times: 1 | -1): void {
     const left = this.left[rule];
     for (const kind of kinds) if (left[kind] !== undefined) left[kind] += times * (by[kind] ?? 0);

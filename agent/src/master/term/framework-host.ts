@@ -2,7 +2,7 @@ import type { RaisedProblem } from "../../contract/index";
 import { agentsOf, type Member } from "../../model/mesh/member";
 import { isTerminal } from "../../model/task/task";
 import type { Deed } from "../../ports/control/watch";
-import type { MasterAccess } from "../../ports/master-access";
+import type { MasterAccess, Offices } from "../../ports/master-access";
 import type { ReservationRequests } from "./reservation-requests";
 import type { Clock } from "../../ports/clock";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
@@ -32,6 +32,7 @@ interface World {
   readonly log: Log;
   readonly notifier: Notifier;
   members(): readonly Member[];
+  offices(): Offices;
 }
 
 /** The master as the built-in framework of this name sees it. */
@@ -42,7 +43,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     clock,
     random,
     log: withoutRepeatedErrors(world.log.with({ framework: name }), clock),
-    master: accessOf(term),
+    master: accessOf(term, world),
     agents: () => new Map(agentsOf(world.members()).map(({ name, version }) => [name, version])),
     refusals: () => kernel.refusals(name, term.now()),
     supply: () => kernel.supply(name, term.now()),
@@ -73,7 +74,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
   };
 }
 
-function accessOf(term: Term): MasterAccess {
+function accessOf(term: Term, world: World): MasterAccess {
   const { kernel } = term;
   return {
     task: (id) => {
@@ -95,6 +96,7 @@ function accessOf(term: Term): MasterAccess {
     infoOf: (name) => kernel.nodes().get(name)?.info,
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
     isLost: (name) => kernel.isLost(name),
+    offices: () => world.offices(),
     reserve: (node, change) => term.reservations.change(node, change),
   };
 }

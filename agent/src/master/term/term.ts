@@ -10,6 +10,7 @@ import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Deed } from "../../ports/control/watch";
 import type { BeginFrameworks, Framework, Instant } from "../../ports/framework";
+import type { Offices } from "../../ports/master-access";
 import type { Notifier } from "../../ports/notifier";
 import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
@@ -47,6 +48,7 @@ export interface TermWorld {
   /** This voter's own copy, which may be old. Used while the store is unavailable. */
   lastDesired(): DesiredState;
   members(): readonly Member[];
+  offices(): Offices;
   /** Whether the lease is valid right now. */
   mayAct(): boolean;
 }

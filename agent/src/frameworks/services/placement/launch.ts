@@ -216,7 +216,8 @@ function grows({ spec }: ServiceState): boolean {
   return spec.scale !== undefined && !spec.yields;
 }
 
-function freedomOf({ spec }: ServiceState): number {
+/** Services with a lower number have less choice of nodes, and choose first. */
+export function freedomOf({ spec }: Pick<ServiceState, "spec">): number {
   const { volumes, everywhere, constraints, sharedPorts, ports, network } = spec;
   if (volumes) return 0;
   const ties = [everywhere, constraints.length, sharedPorts?.length];

@@ -3,7 +3,7 @@ import { evenRank, type Rank } from "../../../model/sharing/rank";
 import { isDying, seenOn } from "../../kit/known-task";
 import { NodeCounts } from "../../kit/node-counts";
 import type { Instance } from "../state/instance";
-import type { Sight } from "../state/sight";
+import type { PlacingSight } from "../state/sight";
 
 /** A node where an instance failed is avoided for this long. */
 const avoidedMs = 300_000;
@@ -11,7 +11,10 @@ const avoidedMs = 300_000;
 /** The values of `Rank.distance` for a service with `near`. */
 const distances = { hasData: 0, hasDataButFailed: 1, lacksData: 2 };
 
-export function rankerOf(sight: Sight, predecessors: readonly Instance[]): (node: string) => Rank {
+export function rankerOf(
+  sight: PlacingSight,
+  predecessors: readonly Instance[],
+): (node: string) => Rank {
   const { service, counts, cluster, at } = sight;
   const { spec, version } = service;
   const { facts } = cluster.nodes;
@@ -42,7 +45,7 @@ export function rankerOf(sight: Sight, predecessors: readonly Instance[]): (node
 }
 
 /** The ranks for moves to emptier nodes. Only the instances and the data count for those. */
-export function crowdOf(sight: Sight): (node: string) => Rank {
+export function crowdOf(sight: PlacingSight): (node: string) => Rank {
   const holders = holdersOf(sight);
   const leaving = holders && leavingOf(sight);
   return (node) => ({
@@ -56,7 +59,7 @@ export function crowdOf(sight: Sight): (node: string) => Rank {
  * The instances that are not current. If an update counted those in full, the order of their exits
  * would decide where the new version stays.
  */
-function leavingOf({ service: { spec, version }, counts }: Sight): NodeCounts {
+function leavingOf({ service: { spec, version }, counts }: PlacingSight): NodeCounts {
   // An instance that stops near its data does not keep its successor away from there.
   const isNear = spec.near !== undefined;
   const areAllCurrent = counts.good + (isNear ? 0 : counts.dyingGood) === counts.instances.size;
@@ -68,7 +71,10 @@ function leavingOf({ service: { spec, version }, counts }: Sight): NodeCounts {
 }
 
 /** The nodes that hold the data of the volume in `near`. undefined: the service has no `near`. */
-function holdersOf({ service, cluster }: Sight): ReadonlySet<string | undefined> | undefined {
+function holdersOf({
+  service,
+  cluster,
+}: PlacingSight): ReadonlySet<string | undefined> | undefined {
   if (service.spec.near === undefined) return undefined;
   const volume = cluster.volumes.get(service.spec.near);
   return new Set(volume?.states.slice(0, volume.members).map(({ copy }) => copy?.node));

@@ -6,12 +6,12 @@ import { labelsOfTags, taskLabels } from "../../../model/task/task-labels";
 import { type TaskPort, type TaskSpec, type TaskTerms, templateOf } from "../../../model/task/task";
 import { limitsOf } from "../../../model/task/usual-limits";
 import { placedLabels } from "../../kit/known-task";
-import type { OfferedRoom } from "../../kit/offer-pass";
+import type { Candidate } from "../../kit/placement";
 import type { ServiceState } from "../state/service-state";
 
 export const frameworkName = servicesRole;
 
-type TaskBuilder = (candidate: OfferedRoom, ports: readonly TaskPort[], suffix: string) => TaskSpec;
+type TaskBuilder = (candidate: Candidate, ports: readonly TaskPort[], suffix: string) => TaskSpec;
 
 /**
  * Builds the tasks of a service. A task's id is a valid container name and says which service it
@@ -60,7 +60,7 @@ function moreFieldsOf(spec: ServiceSpec): object | undefined {
   return Object.keys(more).length === 0 ? undefined : more;
 }
 
-function envOf(spec: ServiceSpec, { attributes }: OfferedRoom): TaskSpec["env"] {
+function envOf(spec: ServiceSpec, { attributes }: Candidate): TaskSpec["env"] {
   const { env } = spec;
   if (!spec.nodeEnv) return env;
   const valueOf = new Map(Object.entries(attributes));

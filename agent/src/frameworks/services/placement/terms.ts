@@ -3,10 +3,13 @@ import type { PlacingTerms, Room } from "../../kit/placement";
 import { spreadingVolumes } from "../../kit/volume-spread";
 import type { Launch } from "../reconcile/plan";
 import { heldPorts, predecessorsOf } from "../reconcile/succession";
-import type { Sight } from "../state/sight";
+import type { PlacingSight } from "../state/sight";
 import { rankerOf } from "./ranking";
 
-export function placingTerms<R extends Room>(sight: Sight, rooms: readonly R[]): PlacingTerms<R> {
+export function placingTerms<R extends Room>(
+  sight: PlacingSight,
+  rooms: readonly R[],
+): PlacingTerms<R> {
   const { service, counts, cluster } = sight;
   const { spec: need } = service;
   const own = need.constraints.length === 0 ? [] : [...counts.instances.values()];
@@ -26,7 +29,7 @@ export function placingTerms<R extends Room>(sight: Sight, rooms: readonly R[]):
 }
 
 export function launchTerms<R extends Room>(
-  sight: Sight,
+  sight: PlacingSight,
   { service, member, onEach }: Launch,
   rooms: readonly R[],
 ): PlacingTerms<R> {

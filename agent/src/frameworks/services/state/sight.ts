@@ -19,6 +19,13 @@ export interface Sight {
   readonly at: Instant;
 }
 
+/** The part of a sight that decides where an instance goes. */
+export interface PlacingSight extends Omit<Sight, "cluster"> {
+  readonly cluster: Pick<Cluster, "volumes" | "instances"> & {
+    readonly nodes: Pick<KnownNodes, "facts">;
+  };
+}
+
 export interface Cluster {
   /** false: the definitions come from a copy that may be old, because the store has not answered. */
   readonly isCertain: boolean;
