@@ -173,6 +173,11 @@ export interface LoadBalancerProps extends Limits {
    * @default none
    */
   readonly sharedWith?: readonly string[];
+  /**
+   * `false` excuses it from the promise that the cluster survives the death of any one server.
+   * @default true
+   */
+  readonly survives?: boolean;
   /** Further constraints; there is always at most one instance per node. @default none */
   readonly constraints?: readonly Constraint[];
 }
@@ -318,7 +323,7 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
     ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
     ...given(config, "retries", "repeatRequests", "servesDomains"),
-    ...given(config, "accessLog", "requestFigures"),
+    ...given(config, "accessLog", "requestFigures", "survives"),
     ...(errorAlert === false && { errorAlert: { enabled: false } }),
     ...(errorAlert && { errorAlert: errorAlert === true ? {} : errorAlert }),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),

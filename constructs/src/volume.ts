@@ -106,6 +106,11 @@ export interface DataVolumeProps {
    * @default none
    */
   readonly sharedWith?: readonly string[];
+  /**
+   * `false` excuses it from the promise that the cluster survives the death of any one server.
+   * @default true
+   */
+  readonly survives?: boolean;
   /** Whether a destroy keeps the data. @default "keep" */
   readonly onDestroy?: "keep" | "delete";
   /** How long deleted data can still be brought back. @default 1 hour */
@@ -136,7 +141,7 @@ export class DataVolume extends Construct {
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
-      ...given(config, "renamedFrom", "names", "essential", "startEmpty"),
+      ...given(config, "renamedFrom", "names", "essential", "startEmpty", "survives"),
       ...fillConfig(this, config),
       ...standbyConfig(config),
       ...(storage && { storage: storage.storageName }),

@@ -127,6 +127,11 @@ export interface WorkloadProps {
    * @default none
    */
   readonly sharedWith?: readonly string[];
+  /**
+   * `false` excuses it from the promise that the cluster survives the death of any one server.
+   * @default true
+   */
+  readonly survives?: boolean;
   /** Environment variables of the containers. @default none */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -195,6 +200,7 @@ type Common = Pick<
   | "scope"
   | "stack"
   | "sharedWith"
+  | "survives"
   | "volumes"
   | "cluster"
   | "image"
@@ -253,6 +259,7 @@ export abstract class Workload extends Construct {
   /** undefined: the containers have chosen another network. */
   readonly #hasNetwork: InCluster["hasNetwork"];
   readonly #sharedWith: WorkloadProps["sharedWith"];
+  readonly #survives: WorkloadProps["survives"];
   readonly #stackName: string | undefined;
 
   protected constructor(
@@ -265,6 +272,7 @@ export abstract class Workload extends Construct {
     this.name = checkedName(kind, config.name);
     this.scopeName = config.scopeName;
     this.#sharedWith = config.sharedWith;
+    this.#survives = config.survives;
     this.#stackName = config.stackName;
     this.title = `${kind} '${this.name}'`;
     this.image = imageOf(this, config.image);
@@ -301,6 +309,7 @@ export abstract class Workload extends Construct {
       name: this.name,
       ...given({ scope: this.scopeName, stack: this.#stackName }, "scope", "stack"),
       ...sharingConfig(this.#sharedWith),
+      ...given({ survives: this.#survives }, "survives"),
       cluster: accessKey,
       image: this.image,
       cpus: this.cpus,

@@ -239,3 +239,7 @@ export { rebuildFileName } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
 export { mayBelongTo, noteIn, recoveringVariable, recoverStateCommand } from "./state-recovery";
 export { writesDockerVolume } from "../model/task/image-folders";
+export { leastServers, survivalFields } from "../model/survival";
+export { breachSentence, thingKey, thingTitle } from "./text/effect-words";
+export { footprints } from "./what-if";
+export type { Breach, PlannedChangesInput } from "./what-if";

@@ -77,6 +77,7 @@ export const jobFields = {
   scope: serviceFields.scope,
   stack: serviceFields.stack,
   sharedWith: serviceFields.sharedWith,
+  survives: serviceFields.survives,
   ...container,
   ports: list({ ...serviceFields.ports, says: "Ports that the container publishes." }),
   constraints: list({ ...serviceFields.constraints, says: "Which nodes may run the job." }),

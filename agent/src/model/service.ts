@@ -365,6 +365,14 @@ export const serviceFields = {
     unless: true,
     says: "Whether an instance may move to a node that joins or returns, if that node has two fewer instances than another. Instances with a writable volume never move. Default: true.",
   }),
+  survives: flag({
+    inPlace: true,
+    optional: true,
+    unless: true,
+    since: "0.6.0",
+    withoutIt: "that master makes no promise to survive a server",
+    says: "`false` excuses it from the promise that the cluster survives the death of any one server. Default: true.",
+  }),
   revision: text({
     optional: true,
     unless: "",

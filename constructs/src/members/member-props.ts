@@ -12,7 +12,7 @@ export interface MemberProps
   extends
     RenameProps,
     Pick<DataVolumeProps, (typeof volumeProps)[number]>,
-    Pick<ServiceProps, "constraints" | "registryAuth" | "sharedWith"> {
+    Pick<ServiceProps, "constraints" | "registryAuth" | "sharedWith" | "survives"> {
   /** How many members run, each on a node of its own. @default the system's */
   readonly members?: number;
   /** The size of each member's volume. @default the system's */

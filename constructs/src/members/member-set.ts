@@ -200,6 +200,7 @@ export class MemberSet {
       ...(props.image === undefined &&
         given({ formerImages, mayChangeImage }, "formerImages", "mayChangeImage")),
       ...given(props, "image", "cpus", "memory", "constraints", "registryAuth", "sharedWith"),
+      ...given(props, "survives"),
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
       network: "host",

@@ -19,6 +19,7 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
     instances: 1,
     everywhere: null,
     shared_with: null,
+    survives: null,
     cpus: 0.5,
     memory_mib: 128,
     https: null,

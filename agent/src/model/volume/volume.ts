@@ -168,6 +168,7 @@ export const volumeFields = {
   }),
   scope: serviceFields.scope,
   sharedWith: serviceFields.sharedWith,
+  survives: serviceFields.survives,
   sizeMiB: whole({
     attribute: "size_mib",
     min: 16,

@@ -144,7 +144,7 @@ const naming: Rows = {
 
 /** They act within the thing's own containers and data, or count for the quota. */
 const inside =
-  `name stack sharedWith instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
+  `name stack sharedWith survives instances everywhere yields command cpus memMiB memLimitMiB gpus health readiness
   killGraceMs containerLabels dnsNames mayStop beforeStop problems loadCommand consulToken constraints tags exclusive
   scratch keepsFormer nodeEnv last rollback update rebalance revision awaitPort ports.name ports.containerPort ports.protocol
   path responseHeaders users unavailablePage errorAlert

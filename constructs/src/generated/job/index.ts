@@ -185,6 +185,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly startWithinMs?: number;
   /**
+  * `false` excuses it from the promise that the cluster survives the death of any one server. Default: true.
+  */
+  readonly survives?: boolean | cdktf.IResolvable;
+  /**
   * The IANA time zone of the schedule, such as `Europe/Berlin`. Default: `UTC`.
   */
   readonly timeZone?: string;
@@ -3691,6 +3695,7 @@ export class Job extends cdktf.TerraformResource {
     this._sharedWith = config.sharedWith;
     this._stack = config.stack;
     this._startWithinMs = config.startWithinMs;
+    this._survives = config.survives;
     this._timeZone = config.timeZone;
     this._timeoutMs = config.timeoutMs;
     this._timeouts.internalValue = config.timeouts;
@@ -4412,6 +4417,22 @@ export class Job extends cdktf.TerraformResource {
     return this._startWithinMs;
   }
 
+  // survives - computed: false, optional: true, required: false
+  private _survives?: boolean | cdktf.IResolvable;
+  public get survives() {
+    return this.getBooleanAttribute('survives');
+  }
+  public set survives(value: boolean | cdktf.IResolvable) {
+    this._survives = value;
+  }
+  public resetSurvives() {
+    this._survives = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get survivesInput() {
+    return this._survives;
+  }
+
   // time_zone - computed: false, optional: true, required: false
   private _timeZone?: string;
   public get timeZone() {
@@ -4542,6 +4563,7 @@ export class Job extends cdktf.TerraformResource {
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       stack: cdktf.stringToTerraform(this._stack),
       start_within_ms: cdktf.numberToTerraform(this._startWithinMs),
+      survives: cdktf.booleanToTerraform(this._survives),
       time_zone: cdktf.stringToTerraform(this._timeZone),
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
       timeouts: jobTimeoutsToTerraform(this._timeouts.internalValue),
@@ -4815,6 +4837,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      survives: {
+        value: cdktf.booleanToHclTerraform(this._survives),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       time_zone: {
         value: cdktf.stringToHclTerraform(this._timeZone),

@@ -133,6 +133,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly streamTimeoutMs?: number;
   /**
+  * `false` excuses it from the promise that the cluster survives the death of any one server. Default: true.
+  */
+  readonly survives?: boolean | cdktf.IResolvable;
+  /**
   * How long the operations wait before they fail.
   */
   readonly timeouts?: LoadBalancerTimeouts;
@@ -2951,6 +2955,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._sharedWith = config.sharedWith;
     this._stats.internalValue = config.stats;
     this._streamTimeoutMs = config.streamTimeoutMs;
+    this._survives = config.survives;
     this._timeouts.internalValue = config.timeouts;
   }
 
@@ -3465,6 +3470,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._streamTimeoutMs;
   }
 
+  // survives - computed: false, optional: true, required: false
+  private _survives?: boolean | cdktf.IResolvable;
+  public get survives() {
+    return this.getBooleanAttribute('survives');
+  }
+  public set survives(value: boolean | cdktf.IResolvable) {
+    this._survives = value;
+  }
+  public resetSurvives() {
+    this._survives = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get survivesInput() {
+    return this._survives;
+  }
+
   // timeouts - computed: false, optional: true, required: false
   private _timeouts = new LoadBalancerTimeoutsOutputReference(this, "timeouts");
   public get timeouts() {
@@ -3523,6 +3544,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       stats: loadBalancerStatsToTerraform(this._stats.internalValue),
       stream_timeout_ms: cdktf.numberToTerraform(this._streamTimeoutMs),
+      survives: cdktf.booleanToTerraform(this._survives),
       timeouts: loadBalancerTimeoutsToTerraform(this._timeouts.internalValue),
     };
   }
@@ -3714,6 +3736,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      survives: {
+        value: cdktf.booleanToHclTerraform(this._survives),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       timeouts: {
         value: loadBalancerTimeoutsToHclTerraform(this._timeouts.internalValue),

@@ -269,6 +269,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly stack?: string;
   /**
+  * `false` excuses it from the promise that the cluster survives the death of any one server. Default: true.
+  */
+  readonly survives?: boolean | cdktf.IResolvable;
+  /**
   * The system that the service is a part of. Plans check its renames and its removal by it. A change restarts nothing.
   */
   readonly systemAttribute?: ServiceSystem;
@@ -7807,6 +7811,7 @@ export class Service extends cdktf.TerraformResource {
     this._sharedPorts = config.sharedPorts;
     this._sharedWith = config.sharedWith;
     this._stack = config.stack;
+    this._survives = config.survives;
     this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
@@ -8867,6 +8872,22 @@ export class Service extends cdktf.TerraformResource {
     return this._stack;
   }
 
+  // survives - computed: false, optional: true, required: false
+  private _survives?: boolean | cdktf.IResolvable;
+  public get survives() {
+    return this.getBooleanAttribute('survives');
+  }
+  public set survives(value: boolean | cdktf.IResolvable) {
+    this._survives = value;
+  }
+  public resetSurvives() {
+    this._survives = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get survivesInput() {
+    return this._survives;
+  }
+
   // system - computed: false, optional: true, required: false
   private _system = new ServiceSystemOutputReference(this, "system");
   public get systemAttribute() {
@@ -9071,6 +9092,7 @@ export class Service extends cdktf.TerraformResource {
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
       shared_with: cdktf.listMapper(cdktf.stringToTerraform, false)(this._sharedWith),
       stack: cdktf.stringToTerraform(this._stack),
+      survives: cdktf.booleanToTerraform(this._survives),
       system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
@@ -9473,6 +9495,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      survives: {
+        value: cdktf.booleanToHclTerraform(this._survives),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       system: {
         value: serviceSystemToHclTerraform(this._system.internalValue),

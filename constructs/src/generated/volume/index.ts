@@ -113,6 +113,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly storage?: string;
   /**
+  * `false` excuses it from the promise that the cluster survives the death of any one server. Default: true.
+  */
+  readonly survives?: boolean | cdktf.IResolvable;
+  /**
   * Its data may be lost. On servers, the plan refuses a volume with neither this nor `backup`.
   */
   readonly withoutBackup?: boolean | cdktf.IResolvable;
@@ -1711,6 +1715,7 @@ export class Volume extends cdktf.TerraformResource {
     this._standbyEveryMs = config.standbyEveryMs;
     this._startEmpty = config.startEmpty;
     this._storage = config.storage;
+    this._survives = config.survives;
     this._withoutBackup = config.withoutBackup;
   }
 
@@ -2135,6 +2140,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._storage;
   }
 
+  // survives - computed: false, optional: true, required: false
+  private _survives?: boolean | cdktf.IResolvable;
+  public get survives() {
+    return this.getBooleanAttribute('survives');
+  }
+  public set survives(value: boolean | cdktf.IResolvable) {
+    this._survives = value;
+  }
+  public resetSurvives() {
+    this._survives = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get survivesInput() {
+    return this._survives;
+  }
+
   // uid - computed: true, optional: false, required: false
   public get uid() {
     return this.getStringAttribute('uid');
@@ -2188,6 +2209,7 @@ export class Volume extends cdktf.TerraformResource {
       standby_every_ms: cdktf.numberToTerraform(this._standbyEveryMs),
       start_empty: cdktf.booleanToTerraform(this._startEmpty),
       storage: cdktf.stringToTerraform(this._storage),
+      survives: cdktf.booleanToTerraform(this._survives),
       without_backup: cdktf.booleanToTerraform(this._withoutBackup),
     };
   }
@@ -2349,6 +2371,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      survives: {
+        value: cdktf.booleanToHclTerraform(this._survives),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       without_backup: {
         value: cdktf.booleanToHclTerraform(this._withoutBackup),

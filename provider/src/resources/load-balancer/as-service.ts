@@ -22,12 +22,22 @@ import type { LoadBalancerModel } from "./schema";
  */
 const handOverDirectory = { source: "/var/opt", target: "/run/hand-over", read_only: false };
 
-const { image, instances, everywhere, cpus, memMiB, constraints, sharedWith } = serviceInputFields;
+const { image, instances, everywhere, cpus, memMiB, constraints, sharedWith, survives } =
+  serviceInputFields;
 /** Fields that a load balancer has in common with its service. */
-const sameFields = { image, instances, everywhere, cpus, memMiB, constraints, sharedWith };
+const sameFields = {
+  image,
+  instances,
+  everywhere,
+  cpus,
+  memMiB,
+  constraints,
+  sharedWith,
+  survives,
+};
 
 /** `everywhere` implies it, and allows no constraint that compares nodes. */
-const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
+export const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
 
 /** With a small share of a busy processor, HAProxy can take a minute until it listens. */
 const graceMs = 120_000;
@@ -83,6 +93,7 @@ export function asService(
     memory_mib,
     timeouts,
     shared_with: model.shared_with,
+    survives: model.survives,
     network: "host",
     ports: [
       { name: statusPort, container_port: 0, host_port: null, protocol: "tcp", public: null },

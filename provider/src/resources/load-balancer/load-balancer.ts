@@ -256,6 +256,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   instances: 0,
   everywhere: null,
   shared_with: null,
+  survives: null,
   cpus: 0,
   memory_mib: 0,
   listeners: [],

@@ -64,6 +64,7 @@ export const loadBalancerSchema = {
     }),
     constraints: ofService.constraints,
     shared_with: ofService.shared_with,
+    survives: ofService.survives,
     timeouts: serviceTimeouts,
     haproxy_config: string({
       computed: true,

@@ -25,7 +25,12 @@ export function specVersion(spec: ServiceSpec): string {
   if (known !== undefined) return known;
   const provision = shownProvision(spec.provision);
   // A master of 0.5.0 does not know these, and must find the same version.
-  const newer = { scratch: undefined, keepsFormer: undefined, errorAlert: undefined };
+  const newer = {
+    scratch: undefined,
+    keepsFormer: undefined,
+    errorAlert: undefined,
+    survives: undefined,
+  };
   const open = { ...withoutSecrets(asWritten(spec)), ...checksOf(spec), provision };
   const version = fingerprint({ ...open, instances: undefined, ...newer });
   versions.set(spec, version);
