@@ -92,6 +92,7 @@ const layers = {
         "frameworks/domains",
         "frameworks/dns",
         "frameworks/requests",
+        "frameworks/what-if",
         "frameworks/kit",
       ],
     },
@@ -108,6 +109,9 @@ const layers = {
         "frameworks/jobs",
         "frameworks/volumes",
       ],
+    },
+    "frameworks/what-if": {
+      may: ["model", "contract", "ports", "frameworks/kit", "frameworks/services"],
     },
     "frameworks/images": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/network": { may: ["model", "contract", "ports", "frameworks/kit"] },
