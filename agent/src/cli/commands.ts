@@ -44,6 +44,7 @@ import { registerVoters } from "./voters";
 import { leaveNode, type Tell } from "./volumes/follow";
 import { forgottenVolumes } from "./volumes/standby";
 import { registerVolumes } from "./volumes/volumes";
+import { whatIfQuestion } from "./what-if";
 import { whyQuestion } from "./why";
 import { processTerminal, type Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -146,6 +147,10 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
   ).option("--check", "exit with 3 if a standing problem is an error, with 4 if all are warnings");
   inquire(status, () => statusQuestion(status.opts()));
   inquire(add("problems", "list the standing problems: all that is wrong"), () => problemsQuestion);
+  inquire(
+    add("what-if [node...]", "say what the death of these nodes would cost, or of each in turn"),
+    whatIfQuestion,
+  );
   const audit = addAuditOptions(
     add("audit", "export who changed what, and who ran commands in tasks"),
   );

@@ -67,6 +67,13 @@ const rows = {
       remedy: "Rotate the secrets: raise the cluster's `secretsVersion`, and deploy.",
       page: "operations/secret-rotation",
     },
+    "would-not-survive": {
+      meaning:
+        "The cluster has three servers or more, but the death of one would take something down, lose its data, or leave it no room.",
+      remedy:
+        "Apply the line in the message, or excuse the thing by `survives: false`. `covey what-if` lists all.",
+      page: "operations/what-if",
+    },
   },
   store: {
     down: {

@@ -27,6 +27,7 @@ import type { StandingProblem } from "./standing-problem";
 import type { TaskStatsView } from "./task";
 import type * as views from "./views";
 import type { ImportView, VolumeView } from "./volume";
+import type { PromiseView, SurvivalSetting, WhatIfView } from "./what-if";
 
 const agent = { of: "agent" } as const;
 const once = { once: true } as const;
@@ -102,6 +103,18 @@ export const api = {
   deleteNotify: remove("/v1/notify").answers(),
   /** Sends a test to each URL, and answers with the refusals. */
   testNotify: post("/v1/notify/test", once).answers<NotifyView>(),
+
+  /** Predicts the cost of the death of `nodes` together, or else of each node in turn. Nothing is changed. */
+  whatIf: get("/v1/what-if", { query: "whatIfSchema" }).answers<WhatIfView>(),
+  /** Tells whether the cluster would survive any one server after these changes. Nothing is changed. */
+  judgeSurvival: post("/v1/survival/dry-run", {
+    body: "plannedChangesSchema",
+  }).answers<PromiseView>(),
+  /** How many servers the program says that the cluster survives. */
+  survival: get("/v1/survival").answers<SurvivalSetting>(),
+  /** With 0, a cluster that would not survive a server has no standing problem. */
+  putSurvival: put("/v1/survival", { body: "survivalSchema" }).answers(),
+  deleteSurvival: remove("/v1/survival").answers(),
 
   nodes: get("/v1/nodes").answers<views.NodeView[]>(),
   node: get("/v1/nodes/:name").answers<views.NodeView>(),

@@ -24,7 +24,7 @@ import { DomainsFramework, domainsFramework } from "./domains/domains";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { eitherOwner } from "./kit/job-owner";
-import { factsOf } from "./kit/node-facts";
+import { factsOf, type NodeFacts } from "./kit/node-facts";
 import { maintenanceFramework } from "./maintenance/commands";
 import { MaintenanceFramework } from "./maintenance/maintenance";
 import { NetworkFramework, networkFramework } from "./network/network";
@@ -33,6 +33,8 @@ import { RequestsFramework, requestsFramework } from "./requests/requests";
 import { ServicesFramework, servicesFramework, type ServicesWorld } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
+import { whatIfFramework } from "./what-if/commands";
+import { WhatIfFramework } from "./what-if/what-if";
 
 export const builtInFrameworks: readonly BuiltInFramework[] = [
   servicesFramework,
@@ -48,6 +50,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   domainsFramework,
   requestsFramework,
   dnsFramework,
+  whatIfFramework,
 ];
 
 export const readAhead: ReadAhead = function* (state) {
@@ -114,6 +117,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const others = { jobs: jobs.commands, volumes, catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
+    const known = { facts, images, jobs, volumes, dns };
     const [maintenance, network] = [maintenanceFramework.name, networkFramework.name];
     return new Map<string, Framework>([
       [servicesFramework.name, services],
@@ -129,6 +133,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [dnsFramework.name, dns],
       [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
+      [whatIfFramework.name, whatIfOn(hostOf(whatIfFramework.name), servicesHost, known)],
     ]);
   };
 }
@@ -152,6 +157,29 @@ function requestsOn(
     recentCounts,
     readyOn: (name) => services.readyOn(name),
     versionsOf: (name) => services.commands.serviceHistory(name),
+  });
+}
+
+function whatIfOn(
+  host: FrameworkHost,
+  servicesHost: FrameworkHost,
+  others: {
+    facts: NodeFacts;
+    images: ImagesFramework;
+    jobs: JobsFramework;
+    volumes: VolumesFramework;
+    dns: DnsFramework;
+  },
+): WhatIfFramework {
+  const { facts, images, jobs, volumes, dns } = others;
+  return new WhatIfFramework(host, {
+    facts,
+    supply: () => servicesHost.supply(),
+    jobs: () => jobs.declared().flatMap((one) => (one.kind === "job" ? one.spec : [])),
+    volumes: () => volumes.registry.volumes,
+    volumeViews: () => volumes.commands.volumes(),
+    holdersOf: (image) => images.holdersOf(image),
+    addressesOf: (domain) => dns.addressesOf(domain),
   });
 }
 

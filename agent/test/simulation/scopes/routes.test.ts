@@ -31,12 +31,12 @@ const words = (text: string): string[] => text.trim().split(/\s+/);
 const verdicts = {
   /** The answer is the same for all, and tells only of the machines or of the caller. */
   open: words(
-    `health status agent members identity consoleTicket nodes node nodeUsage voters keys`,
+    `health status agent members identity consoleTicket nodes node nodeUsage voters keys survival`,
   ),
   /** The answer lists the preview's things. */
-  listed: words("activity listTasks searchLogs services volumes jobs owners"),
+  listed: words("activity listTasks searchLogs services volumes jobs owners whatIf"),
   /** The preview has nothing that the answer lists. */
-  empty: words("problems images domains frameworks listOffers roles"),
+  empty: words("problems images domains frameworks listOffers roles judgeSurvival"),
   /** The key may use it for its own thing, and not for production's. */
   own: words(`logs taskLines readStats service putService restartService promoteService rollBack
     beginMaintenance endMaintenance
@@ -49,7 +49,7 @@ const verdicts = {
     putShutdown cancelShutdown transferMaster putVoters rotateKeys buildImage backup putRepository
     deleteRepository backups backUp downloadBackup uploadBackup planRestore restore resumeRestoredJobs
     whyFramework supply teardown role putRole deleteRole principals digestKey putPrincipal deletePrincipal
-    network`),
+    network putSurvival deleteSurvival`),
   /** Simulated agents lack these parts, so `api/http/scopes.test.ts` has them. */
   apart: words("secrets putSecrets selfTest putPiece requests"),
   /** A test below has it. */
@@ -72,6 +72,7 @@ function inputsOf(scope: string, name: string): Record<string, object | string> 
     backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },
     startOneOff: { command: ["sh"], key: "k" },
     putOwner: { id: "thief", stack: "thief" },
+    putSurvival: { servers: 0 },
     putVoters: { names: ["n1"] },
     putShutdown: { nodes: ["n1"] },
     putNotify: { receivers: [{ url: "https://alerts.example.org" }] },
