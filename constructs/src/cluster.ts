@@ -26,6 +26,7 @@ import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
 import { cephUnits } from "./systems/units";
 import type { Service, ServiceProps } from "./service";
+import { declareSurvival } from "./survival";
 import { checkNodesFor } from "./too-few-nodes";
 import { backupUnits } from "./units";
 import type { DataVolume, DataVolumeProps } from "./volume";
@@ -55,6 +56,12 @@ export interface ClusterProps {
    * that are added become voters.
    */
   readonly voters: number;
+  /**
+   * With 1, the plan refuses a change after which the cluster would not survive the death of any
+   * one server. With 0, nothing warns of that. `survives: false` excuses a single thing.
+   * @default with three nodes or more, a deploy warns and a standing problem is raised
+   */
+  readonly survives?: number;
   /** Consul's datacenter. @default "dc1" */
   readonly datacenter?: string;
   /**
@@ -194,6 +201,7 @@ export class Cluster extends DeployTarget {
     );
     if (props.backup) declareBackup(this, this.resource, props.backup);
     if (props.notify !== undefined) this.notify = declareNotify(this, props.notify);
+    if (props.survives !== undefined) declareSurvival(this, props.survives);
     this.node.addValidation({ validate: () => this.missingVoters() });
     this.node.addValidation({ validate: () => this.scopesWithoutEdge() });
   }

@@ -199,6 +199,7 @@ describe("whatever Terraform knows only later", () => {
       datacenter: "dc2",
       mesh: "lan",
       secretsVersion: 2,
+      survives: 1,
       notify: "https://ntfy.sh/prod",
       logs: { driver: { name: "syslog", options: { tag: "a" } } },
       commandImage: "sh",
@@ -279,6 +280,7 @@ describe("whatever Terraform knows only later", () => {
     return {
       image: "i",
       sharedWith: ["pr-*"],
+      survives: false,
       cpus: 1,
       memory: MiB,
       gpus: 1,
@@ -408,6 +410,7 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<DataVolumeProps> = {
       name: "data",
       sharedWith: ["pr-*"],
+      survives: false,
       size: MiB,
       storage: { storageName: "store-client", constraintsFor: (own) => own },
       form: "image",
@@ -487,6 +490,7 @@ describe("whatever Terraform knows only later", () => {
         algorithm: "hmac-sha256",
       },
       sharedWith: ["pr-*"],
+      survives: false,
       listeners: [
         {
           port: 80,

@@ -24,6 +24,7 @@ const homes = new WeakMap<object, Home>();
 const fixedNames: Readonly<Record<string, string>> = {
   covey_notify: "notify",
   covey_backup: "backup",
+  covey_survival: "survival",
 };
 
 /** @throws Error if `movedFrom` is no path */

@@ -35,6 +35,7 @@ import {
   roleResource,
   frameworkResource,
   serviceResource,
+  survivalResource,
   volumeResource,
   backupResource,
   Contacts,
@@ -52,6 +53,7 @@ import {
   throughEngine,
   VoterTurns,
   withPlanChecks,
+  withSurvivalWarning,
 } from "./resources";
 import type { AgentBundle, ProviderData } from "./resources";
 
@@ -126,6 +128,7 @@ export const provider = withProviderData<ProviderData>().provider({
     loadBalancerResource,
     roleResource,
     notifyResource,
+    survivalResource,
     frameworkResource,
   ].map((resource) => {
     // An owner's name explains a taken name better than the guess of a lost state, so it comes first.
@@ -138,7 +141,7 @@ export const provider = withProviderData<ProviderData>().provider({
 /** A recovery plans only to see the program, and its state is incomplete. */
 function guarded(resource: Resource<ProviderData>): Resource<ProviderData> {
   if (isRecovering) return resource;
-  return lostState.watching(withPlanChecks(resource, addressOf));
+  return lostState.watching(withPlanChecks(withSurvivalWarning(resource), addressOf));
 }
 
 function dataOf(accessKey: string | undefined): ProviderData {

@@ -21,6 +21,8 @@ export { notifyResource } from "./notify/notify";
 export { roleResource } from "./role/role";
 export { JobWaits } from "./service/job-waits";
 export { serviceResource } from "./service/service";
+export { withSurvivalWarning } from "./survival/end-of-deploy";
+export { survivalResource } from "./survival/survival";
 export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { SshRoutes } from "./ssh-routes";

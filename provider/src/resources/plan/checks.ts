@@ -13,6 +13,7 @@ import { ofStoragesInUse, usedElsewhere } from "../replacements/storage-in-use";
 import { ofDestroyedData, ofKeptSystem } from "../replacements/systems";
 import { ofSuccessors } from "../replacements/warnings";
 import { ofClosedPorts } from "../service/interruptions";
+import { ofInstancesOnOneDisk } from "../survival/shared-volumes";
 import { ofDatabase, ofUnsavedData } from "../volume/plan";
 import { ofEmptyVolumes, ofLeftBackups, ofTakeOvers } from "../volume/renames";
 import type { Finding } from "./finding";
@@ -32,6 +33,7 @@ const ofAny: readonly Check<Planned>[] = [
 const ofDeclared: readonly Check<Declared>[] = [
   ofUnsavedData,
   ofDatabase,
+  ofInstancesOnOneDisk,
   ofEmptyVolumes,
   ofClosedPorts,
   ofJobCycle,

@@ -37,6 +37,8 @@ export class ClusterPlan implements PlanPart {
   readonly declared: Declared[] = [];
   /** The services that do not fit into the cluster as it is. */
   readonly withoutPlace = new Set<string>();
+  /** How many things this apply is creating or updating at present. */
+  writes = 0;
   /** The summaries of the findings that were reported. */
   readonly said = new Set<string>();
   /** The cluster's answer to the question which stack owns what. */

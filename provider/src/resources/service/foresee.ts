@@ -5,6 +5,7 @@ import { accessOf } from "../cluster-client";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
 import { sentence } from "../problems";
+import { addsNodes } from "../survival/planned-changes";
 import { retiredInTheWay } from "./retire";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { serviceInput } from "./service-input";
@@ -44,7 +45,7 @@ export async function warnWhereNoPlace(
   if (!view || view.placed >= view.wanted) return;
   const { cluster } = planned as ServiceModel;
   context.providerData.plan.in(cluster).withoutPlace.add(view.service);
-  if (!addsNodes(context, cluster))
+  if (!addsNodes(context.providerData.plan, cluster))
     context.diagnostics.warn(
       `Service '${view.service}' does not fit into cluster '${accessOf(cluster).cluster}' as it is now`,
       `${sentence(view.summary)} What this apply removes is not counted in.`,
@@ -77,7 +78,8 @@ export async function lacksRoomForSuccessor(
   running = Infinity,
 ): Promise<boolean> {
   // A successor with shared ports needs room on the node of its predecessor, so no new node helps.
-  if (planned.shared_ports === null && addsNodes(context, planned.cluster)) return false;
+  if (planned.shared_ports === null && addsNodes(context.providerData.plan, planned.cluster))
+    return false;
   // Under another name it counts on no room of the old instances. Shared ports need no room.
   const successor = {
     ...planned,
@@ -90,16 +92,6 @@ export async function lacksRoomForSuccessor(
   if (!allKnown(needsOf(successor))) return false;
   const view = await dryRunOf(context, successor);
   return view !== undefined && view.placed < Math.min(view.wanted, running);
-}
-
-/**
- * A dry run knows only the present nodes. The constructs make services depend on all nodes, so those
- * are planned first. The key of a node is unknown while the voters change.
- */
-function addsNodes({ providerData: { plan } }: Context, cluster: unknown): boolean {
-  return [plan.in(cluster), plan.unknown].some(({ declared }) =>
-    declared.some(({ type, prior }) => type === "covey_node" && !prior),
-  );
 }
 
 /** A renamed system gets the ports and the room of its former self, which a dry run counts as taken. */
