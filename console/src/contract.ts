@@ -19,6 +19,12 @@ export {
 } from "../../agent/src/contract/text/backup-list";
 export { placeOf } from "../../agent/src/contract/text/place";
 export { resolvingOf, servingOf } from "../../agent/src/contract/text/domain-words";
+export {
+  breakersOf,
+  lossWords,
+  outcomeWords,
+  thingKey,
+} from "../../agent/src/contract/text/effect-words";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
 export {
   code,
@@ -82,3 +88,10 @@ export type {
   UsageView,
 } from "../../agent/src/contract/history";
 export type { FoundLine, LogPage } from "../../agent/src/contract/log-search";
+export type {
+  Effect,
+  Outcome,
+  Scenario,
+  Thing,
+  WhatIfView,
+} from "../../agent/src/contract/what-if";

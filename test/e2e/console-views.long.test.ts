@@ -25,6 +25,7 @@ const lists = [
   "/jobs",
   "/volumes",
   "/nodes",
+  "/what-if",
   "/roles",
   "/logs",
   "/activity",

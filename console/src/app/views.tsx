@@ -16,6 +16,7 @@ import { ServicesPage } from "../views/services/services-page";
 import { TaskPage } from "../views/tasks/task-page";
 import { VolumePage } from "../views/volumes/volume-page";
 import { VolumesPage } from "../views/volumes/volumes-page";
+import { WhatIfPage } from "../views/what-if/what-if-page";
 
 type Area = (rest: readonly (string | undefined)[]) => VNode | undefined;
 
@@ -38,6 +39,7 @@ const areas = new Map<string | undefined, Area>([
     },
   ],
   ["volumes", ([name]) => (name ? <VolumePage key={name} name={name} /> : <VolumesPage />)],
+  ["what-if", () => <WhatIfPage />],
   ["roles", ([name]) => <RolesPage chosen={name} />],
   ["logs", () => <LogSearchPage />],
   ["activity", () => <ActivityPage />],

@@ -19,6 +19,7 @@ export const links = {
   domains: pathTo("domains"),
   jobs: pathTo("jobs"),
   volumes: pathTo("volumes"),
+  whatIf: pathTo("what-if"),
   roles: pathTo("roles"),
   activity: pathTo("activity"),
   logs: (fields: LogSearchFields = {}): string => {
@@ -56,6 +57,7 @@ export const areas = [
   { label: "Jobs", href: links.jobs },
   { label: "Volumes", href: links.volumes },
   { label: "Nodes", href: links.nodes },
+  { label: "What if", href: links.whatIf },
   { label: "Roles", href: links.roles },
   { label: "Logs", href: links.logs() },
   { label: "Activity", href: links.activity },

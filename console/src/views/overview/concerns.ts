@@ -77,11 +77,14 @@ function ofProblem(problem: StandingProblem): Concern {
     name,
     ...problemStanding(problem),
     summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
-    href:
-      kind === "node" || kind === "volume" || kind === "service" || kind === "job"
-        ? links[kind](name)
-        : links.nodes,
+    href: hrefOf(problem),
   };
+}
+
+function hrefOf({ kind, name, cause }: StandingProblem): string {
+  if (kind === "node" || kind === "volume" || kind === "service" || kind === "job")
+    return links[kind](name);
+  return cause === "would-not-survive" ? links.whatIf : links.nodes;
 }
 
 function ofNode(node: NodeView): Concern {
