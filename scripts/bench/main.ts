@@ -116,6 +116,12 @@ const benches: readonly Bench[] = [
       measureInProcess(["placements-measure", "scheduler-api-measure"], { processes }),
   },
   {
+    name: "what-if",
+    about: "the prediction of each node's death, with 100 nodes and 5000 tasks",
+    defaultRounds: 5,
+    run: (rounds) => measureInProcess(["what-if-measure"], { rounds }),
+  },
+  {
     name: "sharing",
     about: "simulated: four tenants on 96 nodes, in fixed partitions and in one pool",
     defaultRounds: 3,

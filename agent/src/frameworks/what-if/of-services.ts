@@ -71,7 +71,7 @@ function ofUnplaced(one: Case, refused: NonNullable<Fate["refused"]>): Verdict {
   const counted = `${unplaced} of ${leastOf(spec)} instances ${unplaced === 1 ? "has" : "have"} no place: ${reason}`;
   // A definition that allows one instance on each node has asked for fewer instances on fewer nodes.
   if (!lacksRoom(refused) && staying.length + moved.length > 0)
-    return { outcome: serves ? "stays-up" : "pauses", reason: counted, mend };
+    return { outcome: serves ? "stays-up" : "pauses", reason: counted };
   return { outcome: "does-not-fit", reason: counted, mend, breaksPromise: true };
 }
 

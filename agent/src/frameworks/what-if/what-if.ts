@@ -24,11 +24,19 @@ import { type Sources, takeSnapshot } from "./take-snapshot";
 const lookAfterMs = 30_000;
 /** A node's free resources are unknown while its reservations are being stored. */
 const reserving = { pauseMs: 100, tries: 20 };
+/** The work grows with nodes times tasks, and the snapshot is taken in one turn. */
+const most = { nodes: 250, tasks: 25_000 };
+const tooLarge = `the cluster has more than ${most.nodes} nodes or ${most.tasks} tasks, which is too large for a prediction`;
+/** Looks take at most this part of the master's time. */
+const lookShare = 0.01;
+/** A look that took longer has waited for something else. */
+const longestLookMs = 5000;
 const settingName = "survival";
 
 export class WhatIfFramework implements Framework<WhatIfCommands> {
   readonly commands: WhatIfCommands = {
     whatIf: async (nodes) => {
+      if (this.isTooLarge()) throw new ControlError("conflict", tooLarge);
       const snapshot = await this.snapshot();
       const unknown = nodes?.find((node) => !snapshot.nodes.includes(node));
       if (unknown === undefined)
@@ -63,6 +71,7 @@ export class WhatIfFramework implements Framework<WhatIfCommands> {
   /** The last look has found a breach. */
   private isSuspected = false;
   private isDue = false;
+  private lastLookTookMs = 0;
 
   constructor(
     private readonly host: FrameworkHost,
@@ -94,7 +103,15 @@ export class WhatIfFramework implements Framework<WhatIfCommands> {
   }
 
   private async judge(changes?: PlannedChanges): Promise<PromiseView> {
+    if (this.isTooLarge()) return { unjudged: tooLarge, breaches: [] };
     return inSlices(this.host.clock, judgePromise(await this.snapshot(), changes));
+  }
+
+  private isTooLarge(): boolean {
+    const nodes = Object.keys(this.host.desired().nodes);
+    let tasks = 0;
+    const passes = (node: string) => (tasks += this.master.tasksOn(node).length) > most.tasks;
+    return nodes.length > most.nodes || nodes.some(passes);
   }
 
   private async snapshot(): Promise<Snapshot> {
@@ -112,7 +129,7 @@ export class WhatIfFramework implements Framework<WhatIfCommands> {
   private lookLater(): void {
     if (this.isDue) return;
     this.isDue = true;
-    this.host.after(lookAfterMs, () => {
+    this.host.after(Math.max(lookAfterMs, this.lastLookTookMs / lookShare), () => {
       this.isDue = false;
       this.look().catch((error: unknown) => {
         tolerate(this.host, "judging whether the cluster survives a server")(error);
@@ -122,7 +139,9 @@ export class WhatIfFramework implements Framework<WhatIfCommands> {
   }
 
   private async look(): Promise<void> {
+    const beganMs = this.host.clock.nowMs();
     const { unjudged, breaches } = this.promises ? await this.judge() : noPromise;
+    this.lastLookTookMs = Math.min(this.host.clock.nowMs() - beganMs, longestLookMs);
     // The last verdict stands while a server is missing, so that a reboot raises and ends nothing.
     if (unjudged !== undefined) return;
     if (this.isSuspected || breaches.length === 0) this.standing = breaches;
