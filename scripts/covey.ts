@@ -34,6 +34,7 @@ interface Answers extends Pick<Views, Listing> {
   "principals set": { principal: Principal; token?: string };
   "volumes backups": Backup[];
   "volumes why": Views["volume"];
+  "what-if": Awaited<ReturnType<ApiClient["whatIf"]>>;
 }
 
 interface CoveyOptions extends Pick<CommandOptions, "cwd" | "deadlineMs" | "onOutput" | "signal"> {
