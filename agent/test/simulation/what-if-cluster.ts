@@ -16,6 +16,14 @@ export interface Program {
   readonly specs: readonly ServiceSpec[];
   /** By the name of a service with members: how many of them it needs. */
   readonly quorums: ReadonlyMap<string, number>;
+  /** The oldest first. */
+  readonly written: readonly Written[];
+}
+
+/** The rows that containers had written at one time, by `VOLUME/MEMBER`. */
+interface Written {
+  readonly atMs: number;
+  readonly rows: ReadonlyMap<string, number>;
 }
 
 export const jobName = "report";
@@ -30,7 +38,13 @@ export async function randomProgram(seed: number): Promise<Program> {
   };
   const voters = random.chance(0.1) ? 1 : 3;
   const cluster = await new VolumeCluster(seed, nodes, { voters, adjust, unchecked: true }).start();
-  const program = { cluster, random, specs: [] as ServiceSpec[], quorums: new Map() };
+  const program = {
+    cluster,
+    random,
+    specs: [] as ServiceSpec[],
+    quorums: new Map(),
+    written: [] as Written[],
+  };
   for (let count = random.pick([3, 4, 6, 8]); count > 0; count--) {
     const spec = await randomService(`s${count}`, program);
     const { placed, wanted } = cluster.world.services().dryRun(spec);
@@ -44,7 +58,12 @@ export async function randomProgram(seed: number): Promise<Program> {
   const constraints = random.chance(0.3) ? [tie(program)] : [];
   const memMiB = random.pick([50, 300]);
   await cluster.putJob({ name: jobName, image: "report:1", cpus: 0.1, memMiB, constraints });
-  await cluster.pass(15_000);
+  // Some clusters get older than the loss that is predicted for a standby copy.
+  for (let steps = random.chance(0.25) ? 20 : 3; steps > 0; steps--) {
+    await cluster.pass(5000);
+    const rows = Array.from(cluster.rules.confirmed, ([key, one]) => [key, one.rows] as const);
+    program.written.push({ atMs: cluster.world.clock.nowMs(), rows: new Map(rows) });
+  }
   return program;
 }
 
@@ -89,6 +108,7 @@ async function randomService(name: string, program: Maker): Promise<ServiceSpec>
     () => plain({ exclusive: true, instances: 1 }),
     () => plain({ instances: 1, yields: true, scale: { min: 1, max: 3, downAfterMs: 300_000 } }),
     () => withVolume(1, {}),
+    () => withVolume(1, random.pick([{ standby: false }, { storage: "store" }, {}])),
     () => withVolume(2, { access: "shared" }),
     () => replicas(3, false),
     () => replicas(2, random.chance(0.5)),

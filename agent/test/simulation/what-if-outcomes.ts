@@ -42,9 +42,8 @@ export async function predictKillCompare(program: Program, tally: Tally): Promis
   const effects = new Map(scenario.effects.map((one) => [thingKey(one), one]));
   const effectOn = ({ name }: ServiceSpec) =>
     effects.get(`service ${name}`) ?? effects.get(`system ${name}`);
-  const losses = new Losses(program, scenario);
+  checkLosses(program, scenario);
   for (const node of nodes) world.powerOff(node);
-  losses.noteSurvivors();
   const stopped = new Set<string>();
   for (let passedMs = 0; passedMs < watchedMs; passedMs += lookMs) {
     for (const spec of specs) if (!works(program, spec)) stopped.add(spec.name);
@@ -52,20 +51,31 @@ export async function predictKillCompare(program: Program, tally: Tally): Promis
   }
   const hasMaster = effects.get("cluster master")?.outcome !== "down";
   expect(world.master() !== undefined).toBe(hasMaster);
-  for (const spec of specs) {
+  const judged = specs.map((spec) => {
     const effect = effectOn(spec) ?? { ...untouched, name: spec.name };
     const truth = truthOf(program, spec, stopped.has(spec.name));
     if (isTooGood(effect, truth)) throw new Error(JSON.stringify({ effect, truth }));
-    count(tally, effect.outcome, isNeedless(effect, truth));
+    return { spec, effect, truth };
+  });
+  if (hasMaster) {
+    await compareJob(program, effects.get(`job ${jobName}`), tally);
+    const waiting = judged.filter(({ effect }) => awaitsForget(effect));
+    if (waiting.length > 0 || judged.some(isLate)) await followRecovery(program, nodes, waiting);
   }
-  if (!hasMaster) return;
-  await compareJob(program, effects.get(`job ${jobName}`), tally);
-  await followRecovery(
-    program,
-    nodes,
-    specs.filter((one) => awaitsForget(effectOn(one))),
-  );
-  losses.check();
+  for (const { spec, effect, truth } of judged) {
+    const last = isLate({ spec, effect }) ? truthOf(program, spec, true) : truth;
+    count(tally, effect.outcome, isNeedless(effect, last));
+  }
+}
+
+interface Predicted {
+  readonly spec: ServiceSpec;
+  readonly effect: Effect;
+}
+
+/** Such a service looks for its place only after the forget. */
+function isLate({ spec, effect }: Predicted): boolean {
+  return effect.outcome === "does-not-fit" && Boolean(spec.volumes ?? spec.exclusive);
 }
 
 /** What really became of a service. */
@@ -136,44 +146,29 @@ function awaitsForget(effect: Effect | undefined): boolean {
 async function followRecovery(
   program: Program,
   nodes: readonly string[],
-  waiting: readonly ServiceSpec[],
+  waiting: readonly Predicted[],
 ): Promise<void> {
-  const { cluster } = program;
-  if (waiting.length === 0) return;
-  for (const node of nodes) await cluster.world.settled(cluster.world.masterControl().forget(node));
-  for (const spec of waiting)
-    await cluster.until(`${spec.name} after the forget`, () => works(program, spec), 30_000);
+  const { world } = program.cluster;
+  for (const node of nodes) await world.settled(world.masterControl().forget(node));
+  await program.cluster.pass(30_000);
+  const still = waiting.find(({ spec }) => !works(program, spec));
+  if (still) throw new Error(`it is down after the forget: ${JSON.stringify(still.effect)}`);
 }
 
-/** The containers write numbered rows, so the rows on the surviving disks show what is lost. */
-class Losses {
-  /** By volume: the rows that the prediction says survive. */
-  private readonly promised = new Map<string, number>();
-  /** By copy. */
-  private survivors = new Map<string, number>();
-
-  constructor(
-    private readonly program: Program,
-    { effects }: Scenario,
-  ) {
-    const { cluster, specs, quorums } = program;
-    for (const { name, volumes } of specs) {
-      if (!volumes || quorums.has(name)) continue;
-      const { loss } = effects.find((one) => thingKey(one) === `volume ${name}`) ?? {};
-      const { rows = 0 } = cluster.rules.confirmed.get(`${name}/0`) ?? {};
-      if (!loss) this.promised.set(name, rows);
-    }
-  }
-
-  noteSurvivors(): void {
-    const living = [...this.program.cluster.world.machines.values()].filter(({ up }) => up);
-    this.survivors = new Map(living.flatMap(({ volumes }) => [...volumes.data]));
-  }
-
-  check(): void {
-    for (const [name, rows] of this.promised) {
-      const { source = "" } = this.program.cluster.rules.confirmed.get(`${name}/0`) ?? {};
-      expect(this.survivors.get(source) ?? -1).toBeGreaterThanOrEqual(rows);
-    }
+/** The containers write numbered rows, so the disks that survive show what is lost. */
+function checkLosses({ cluster, specs, quorums, written }: Program, scenario: Scenario): void {
+  const { world, rules } = cluster;
+  const living = world.names.filter((node) => !scenario.nodes.includes(node));
+  const rowsOf = (id = ""): number =>
+    Math.max(...living.map((node) => world.machine(node).volumes.data.get(id) ?? -1));
+  for (const { name } of specs.filter((one) => one.volumes && !quorums.has(one.name))) {
+    const { loss } = scenario.effects.find((one) => thingKey(one) === `volume ${name}`) ?? {};
+    const { storage, standby } = cluster.member(name);
+    const { rows = 0, source } = rules.confirmed.get(`${name}/0`) ?? {};
+    // `VolumeRules` watches the rows on a shared storage.
+    if (!loss && storage === undefined) expect(rowsOf(source)).toBeGreaterThanOrEqual(rows);
+    if (loss?.kind !== "since-standby") continue;
+    const then = written.findLast(({ atMs }) => atMs <= world.clock.nowMs() - (loss.ageMs ?? 0));
+    expect(rowsOf(standby?.copy?.id)).toBeGreaterThanOrEqual(then?.rows.get(`${name}/0`) ?? 0);
   }
 }

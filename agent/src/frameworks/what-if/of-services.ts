@@ -87,11 +87,11 @@ function ofDockerVolume({ spec, lost, serves }: Case): Verdict {
 
 /** Its volume tells whether the others can go on, and passes that on. */
 function ofMembers({ staying, thing }: Case): Verdict {
-  if (staying.length === 0) return { outcome: "down", reason: "it waits for its data" };
-  if (thing.kind !== "system")
-    return { outcome: "pauses", reason: "an instance waits for its data" };
-  const reason = `it may pause while the ${staying.length === 1 ? "other member takes" : `other ${staying.length} members take`} over`;
-  return { outcome: "pauses", reason, loss: { kind: "unreplicated" } };
+  if (thing.kind === "system") {
+    const reason = "it may pause while its other members take over";
+    return { outcome: "pauses", reason, loss: { kind: "unreplicated" } };
+  }
+  return { outcome: staying.length > 0 ? "pauses" : "down", reason: "it waits for its data" };
 }
 
 function ofEverywhere({ spec, staying, serves }: Case): Verdict {

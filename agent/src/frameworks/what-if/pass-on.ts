@@ -59,7 +59,8 @@ function inherited(user: Thing, { effect: source, level }: Outage, own?: Effect)
   const { kind, name } = source.cause ?? source;
   const { mend, recovery } = source;
   if (own?.outcome !== "does-not-fit" && !own?.breaksPromise && !own?.isExcused) {
-    const { instances, loss = source.kind === "volume" ? source.loss : undefined } = own ?? {};
+    const { instances } = own ?? {};
+    const loss = (source.kind === "volume" ? source.loss : undefined) ?? own?.loss;
     return { ...user, outcome, reason, loss, instances, mend, recovery, cause: { kind, name } };
   }
   // The thing has a fault of its own, which must be mended too.

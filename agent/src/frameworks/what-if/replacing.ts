@@ -47,8 +47,9 @@ export interface Replaced {
 }
 
 /**
- * The scheduler hears of lost instances one by one, or all at once if the master has changed. Where
- * room is short, the order decides who gets it. So a service must find its place in each of these.
+ * Where room is short, the order of the services decides who gets it. A new master places all in the
+ * scheduler's order. The present one hears of lost instances one by one, and may also place them so.
+ * A service must find its place in each order that can occur.
  */
 export function* replaceInstances(death: Death): Steps<Replaced> {
   const { survey, dead } = death;
@@ -61,13 +62,12 @@ export function* replaceInstances(death: Death): Steps<Replaced> {
   const asHeard = [...new Set([...touched, ...survey.ailing, ...needConsul])];
   const attempts: Attempt[] = [];
   const trials: Trial[] = [];
-  const courses = [
-    { order: inLaunchOrder(asHeard), isMasterNew: dead.has(survey.snapshot.master) },
-    { order: asHeard, isMasterNew: false },
-  ];
+  const isMasterNew = dead.has(survey.snapshot.master);
+  const orders = [inLaunchOrder(asHeard), ...(isMasterNew ? [] : [asHeard])];
   // The pool may take any instance above a `min`.
   const victims = [false, true].map((takesFirst) => yieldingOf(survey, dead, takesFirst));
-  for (const course of courses) {
+  for (const order of orders) {
+    const course = { order, isMasterNew };
     const plain = yield* attempt(death, course, []);
     const forced: Attempt[] = [];
     for (const going of victims.filter(({ length }) => length > 0))

@@ -85,9 +85,10 @@ export class Survey {
   }
 
   thingOf({ name, volumes = [] }: ServiceSpec): Thing {
-    const isSystem = volumes.some(
-      ({ volume }) => (this.snapshot.volumes.get(volume)?.members ?? 1) > 1,
-    );
+    const isSystem = volumes.some(({ volume }) => {
+      const { members = 1, essential } = this.snapshot.volumes.get(volume) ?? {};
+      return members > 1 || essential === false;
+    });
     return { kind: isSystem ? "system" : "service", name };
   }
 
