@@ -253,6 +253,10 @@ export const subjects: readonly Subject[] = [
     tests: "what-if",
   },
   {
+    sources: [...provider("resources/survival/"), ...below("constructs", "survival.ts")],
+    tests: "survival",
+  },
+  {
     sources: agent("node/shortage/ adapters/docker/tasks/ model/task/usual-limits.ts"),
     tests: "shortage",
   },

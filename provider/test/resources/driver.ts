@@ -17,6 +17,7 @@ import {
   notifyResource,
   roleResource,
   serviceResource,
+  survivalResource,
   volumeResource,
   backupResource,
   Contacts,
@@ -25,6 +26,7 @@ import {
   PlanRecord,
   VoterTurns,
   withPlanChecks,
+  withSurvivalWarning,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
 import type { Stack } from "../../src/resources/owners/stack";
@@ -143,9 +145,12 @@ export class Driver {
           roleResource,
           notifyResource,
           serviceResource,
+          survivalResource,
           volumeResource,
           backupResource,
-        ].map((resource) => owners.watching(withPlanChecks(resource, addressOf))),
+        ].map((resource) =>
+          owners.watching(withPlanChecks(withSurvivalWarning(resource), addressOf)),
+        ),
       }),
       { log: logTo(told) },
     );
