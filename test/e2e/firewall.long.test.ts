@@ -79,7 +79,7 @@ const program: Program = (on, { Constraint, Health, Size }) => {
 
 function write(firewall: ClusterProps["firewall"] = true): void {
   // The subject is the firewall alone, also on machines that lack its program.
-  cluster.options = { firewall, encryption: false, prepare: false };
+  cluster.options = { firewall, survives: 0, encryption: false, prepare: false };
   const others = cluster.lab.hosts.map(({ name }) => name).filter((name) => !nodes.includes(name));
   cluster.write(program, others);
 }

@@ -14,7 +14,7 @@ import { expectDone } from "./terraform-project";
 jest.setTimeout(900_000);
 
 /** Without Covey's own firewall, only that of the machine keeps strangers out. */
-const open = { voters: 1, firewall: false };
+const open = { voters: 1, survives: 0, firewall: false };
 const cluster = new LabCluster({ ...open, prepare: false });
 const host = (name: string) => cluster.lab.host(name);
 const patiently = { deadlineMs: 600_000 };
@@ -158,6 +158,7 @@ describeWith(
     it("let the cluster network through, with Docker 20.10 after the doctor's advice", async () => {
       cluster.options = {
         voters: 1,
+        survives: 0,
         firewall: { closeAnyway: true },
         network: { isolation: "enforce" },
       };

@@ -20,6 +20,8 @@ export type Program = (cluster: Cluster, covey: typeof today) => void;
 export interface LabClusterOptions {
   /** @default 3 */
   readonly voters?: number;
+  /** 0 is for a program that ties services to nodes, or has one voter for three. @default none */
+  readonly survives?: number;
   /** @default none */
   readonly secretsVersion?: number;
   /** The processors that each node offers. @default 4 */
@@ -132,7 +134,7 @@ export class LabCluster {
       name: "lab",
       voters,
       backup: this.options.backup ?? false,
-      ...given(this.options, "secretsVersion", "notify", "logs"),
+      ...given(this.options, "secretsVersion", "notify", "logs", "survives"),
       ...given(this.options, "encryption", "network", "prepare"),
       ...(firewall !== undefined && { firewall }),
     };

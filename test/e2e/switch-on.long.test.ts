@@ -18,7 +18,7 @@ jest.setTimeout(600_000);
 
 const patience = { deadlineMs: 120_000, everyMs: 500 };
 const gamePort = 31_777;
-const cluster = new LabCluster({ voters: 1, firewall: false });
+const cluster = new LabCluster({ voters: 1, survives: 0, firewall: false });
 const host = (name: string) => cluster.lab.host(name);
 const edits = { isGamePublic: false, keepsBridge: false, hasFourthHost: false };
 
@@ -53,7 +53,7 @@ const program: Program = (on, { Constraint, Size }) => {
 };
 
 function write(options: LabClusterOptions): void {
-  cluster.options = { voters: 1, isStranger: true, ...options };
+  cluster.options = { voters: 1, survives: 0, isStranger: true, ...options };
   cluster.write(program, edits.hasFourthHost ? ["h3"] : ["h3", "h4"]);
 }
 

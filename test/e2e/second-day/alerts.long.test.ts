@@ -78,7 +78,7 @@ beforeAll(async () => {
     heartbeat: receivers.url("heartbeat"),
     heartbeatEvery: Duration.seconds(5),
   };
-  place.options = { notify };
+  place.options = { notify, survives: 0 };
   const deployed = await deploy();
   expectDone(deployed);
   expect(deployed.text).not.toContain(StrictReceivers.secret);

@@ -11,7 +11,7 @@ import { expectDone } from "../terraform-project";
 import { type CephImages, ensureCephImages, report, patience } from "./ceph-lab";
 import { intruders, Ledger } from "./ceph-ledger";
 
-export const place = new LabCluster({ memory: Size.gibibytes(8), diskMib: 12_288 });
+export const place = new LabCluster({ memory: Size.gibibytes(8), diskMib: 12_288, survives: 0 });
 export const { lab } = place;
 export const ledger = new Ledger();
 export const disposable = { onDestroy: "delete", deleteAfter: Duration.seconds(0) } as const;

@@ -100,7 +100,7 @@ beforeAll(async () => {
   images.spark = await ensureSparkImage(() => undefined);
   images.haproxy = await ensureHaproxyImage(() => undefined);
   await place.start([images.spark, images.haproxy]);
-  place.options = { ...place.options, isStranger: false };
+  place.options = { ...place.options, isStranger: false, survives: 0 };
 });
 afterAll(async () => {
   customers.send(0);
