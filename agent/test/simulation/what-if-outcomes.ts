@@ -168,7 +168,11 @@ function checkLosses({ cluster, specs, quorums, written }: Program, scenario: Sc
     // `VolumeRules` watches the rows on a shared storage.
     if (!loss && storage === undefined) expect(rowsOf(source)).toBeGreaterThanOrEqual(rows);
     if (loss?.kind !== "since-standby") continue;
-    const then = written.findLast(({ atMs }) => atMs <= world.clock.nowMs() - (loss.ageMs ?? 0));
-    expect(rowsOf(standby?.copy?.id)).toBeGreaterThanOrEqual(then?.rows.get(`${name}/0`) ?? 0);
+    const sinceMs = world.clock.nowMs() - (loss.ageMs ?? 0);
+    expect(rowsOf(standby?.copy?.id)).toBeGreaterThanOrEqual(rowsAt(written, name, sinceMs));
   }
+}
+
+function rowsAt(written: Program["written"], volume: string, thenMs: number): number {
+  return written.findLast(({ atMs }) => atMs <= thenMs)?.rows.get(`${volume}/0`) ?? 0;
 }

@@ -278,7 +278,7 @@ describe("whoever follows the line", () => {
 
   it("for a Docker volume keeps its data", async () => {
     await start();
-    const container = { volumes: [{ source: "files", target: "/files" }] };
+    const container = { volumes: [{ source: "files", target: "/files", readOnly: false }] };
     await deploy(serviceSpec("web", { container } as Partial<ServiceSpec>));
     expect(await effectsOn("web")).toMatchObject([
       { outcome: "down", loss: { kind: "everything" } },
@@ -323,5 +323,6 @@ it("starts an exclusive service soon after the forget of a node that was the mas
   cluster.world.powerOff(master);
   await cluster.pass(300_000);
   await cluster.world.settled(cluster.world.masterControl().forget(master));
-  await cluster.until("db", () => cluster.world.services().service("db").healthy === 1, 10_000);
+  await cluster.pass(10_000);
+  expect(cluster.world.services().service("db").healthy).toBe(1);
 });

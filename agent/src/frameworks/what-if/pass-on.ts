@@ -56,14 +56,18 @@ const states: Readonly<Record<Level, string>> = {
 function inherited(user: Thing, { effect: source, level }: Outage, own?: Effect): Effect {
   const outcome = level === "recoverable" ? "down" : level;
   const reason = `it needs ${thingTitle(source)}, ${states[level]}`;
+  if (own && hasOwnFault(own)) {
+    const isWorst = outcome === "down" || own.outcome !== "does-not-fit";
+    return { ...own, ...(isWorst && { outcome }), reason: `${own.reason}; and ${reason}` };
+  }
   const { kind, name } = source.cause ?? source;
   const { mend, recovery } = source;
-  if (own?.outcome !== "does-not-fit" && !own?.breaksPromise && !own?.isExcused) {
-    const { instances } = own ?? {};
-    const loss = (source.kind === "volume" ? source.loss : undefined) ?? own?.loss;
-    return { ...user, outcome, reason, loss, instances, mend, recovery, cause: { kind, name } };
-  }
-  // The thing has a fault of its own, which must be mended too.
-  const isWorst = outcome === "down" || own.outcome !== "does-not-fit";
-  return { ...own, ...(isWorst && { outcome }), reason: `${own.reason}; and ${reason}` };
+  const loss = (source.kind === "volume" ? source.loss : undefined) ?? own?.loss;
+  const { instances } = own ?? {};
+  return { ...user, outcome, reason, loss, instances, mend, recovery, cause: { kind, name } };
+}
+
+/** Its own advice stays, because mending the other thing would not be enough. */
+function hasOwnFault({ outcome, breaksPromise, isExcused }: Effect): boolean {
+  return outcome === "does-not-fit" || breaksPromise === true || isExcused === true;
 }
