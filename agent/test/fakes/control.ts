@@ -483,6 +483,7 @@ export class FakeControl
       ["domains", { problems: () => [], domains: () => [] }],
       ["requests", { problems: () => [] }],
       ["dns", { problems: () => [] }],
+      ["what-if", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;
   }

@@ -17,6 +17,7 @@ export const builtInNames = builtInFrameworks
         "domains",
         "requests",
         "dns",
+        "what-if",
       ].includes(name),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));

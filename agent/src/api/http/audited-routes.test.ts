@@ -16,6 +16,7 @@ type ByRoute<T> = Partial<Record<keyof typeof api, T>>;
 const withoutEntry: ByRoute<string> = {
   consoleTicket: "a session has no rights of its own, and its changes have entries",
   dryRun: "it changes nothing",
+  judgeSurvival: "it changes nothing",
   planRestore: "it changes nothing",
   runSelfTest: "it changes nothing, and the node runs the same test by itself",
   callBack: "it changes nothing",
@@ -33,6 +34,7 @@ const task = { name: "x", image: "web:1", cpus: 1, memMiB: 32, env: { PASSWORD: 
 const bodies: ByRoute<object> = {
   putShutdown: { nodes: ["n1"] },
   putVoters: { names: ["n1"] },
+  putSurvival: { servers: 1 },
   putService: { ...task, provision: { secrets: { password: "hunter2" } } },
   putJob: task,
   startOneOff: { command: ["login", "hunter2"], env: { PASSWORD: "hunter2" }, key: "a" },
