@@ -59,6 +59,16 @@ export const imageProbe = programProbe(
   "it needs root, loop devices and the packages e2fsprogs and rsync",
 );
 
+/** Whether a test can give nodes disks of their own, and check a repository and a database on them. */
+export const powerCutProbe = programProbe(
+  "sh",
+  [
+    "-c",
+    'test -w "$(losetup --find)" && grep -q btrfs /proc/filesystems && type mkfs.btrfs rsync git sqlite3 python3',
+  ],
+  "it needs root, loop devices, a kernel with btrfs, and the packages btrfs-progs, rsync, git, sqlite3 and python3",
+);
+
 export const pythonProbe = programProbe(
   "python3",
   ["--version"],

@@ -44,7 +44,7 @@ export function noteRound(facts: StandbyFacts, { failure, pauseMs, scanMs }: Rou
 
 /** The time from one round to the next, and why it is longer than the volume asks for. */
 export function intervalOf(
-  { standbyEveryMs = usualEveryMs }: Volume,
+  { standbyEveryMs = usualEveryMs }: Pick<Volume, "standbyEveryMs">,
   { slowPauseMs = 0, scanMs = 0 }: Partial<StandbyFacts> = {},
 ): { readonly everyMs: number; readonly slowed?: string } {
   const [forPause, forScan] = [slowPauseMs * runsPerPause, scanMs * restsPerScan];

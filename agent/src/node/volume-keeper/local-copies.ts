@@ -149,21 +149,25 @@ export class LocalCopies {
     );
   }
 
-  /** Notes the containers first, so that they are resumed even if the agent dies. */
-  pause(copy: LocalCopy, containers: readonly string[]): Promise<void> {
+  /** Notes the containers first, so that they are resumed even if the agent dies. Resolves to the pause's start. */
+  pause(copy: LocalCopy, containers: readonly string[]): Promise<number> {
     return this.pausing.run(async () => {
       await this.change(copy, { paused: containers });
+      const sinceMs = this.world.clock.nowMs();
       for (const id of containers) await this.world.containers.pause(id, true);
+      return sinceMs;
     });
   }
 
-  /** A container with two volumes stays paused until the snapshots of both are taken. */
-  resume(copy: LocalCopy): Promise<void> {
+  /** A container with two volumes stays paused until the snapshots of both are taken. Resolves to the pause's end. */
+  resume(copy: LocalCopy): Promise<number> {
     return this.pausing.run(async () => {
       const others = this.all().flatMap(({ id, paused }) => (id === copy.id ? [] : paused));
       for (const id of this.get(copy.id)?.paused ?? [])
         if (!others.includes(id)) await this.world.containers.pause(id, false);
+      const endMs = this.world.clock.nowMs();
       await this.change(copy, { paused: [] });
+      return endMs;
     });
   }
 

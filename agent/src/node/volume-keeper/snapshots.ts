@@ -90,11 +90,11 @@ export class Snapshots {
       await this.pauses.run([copy.id], () => this.copies.resume(copy));
   }
 
-  /** Runs the work while no task writes to any of the copies. `paused` gets the start of a pause at its end. */
+  /** Runs the work while no task writes to any of the copies. `paused` hears how long tasks were paused. */
   still(
     all: readonly LocalCopy[],
     work: () => Promise<void>,
-    paused?: (sinceMs: number) => void,
+    paused?: (pauseMs: number) => void,
   ): Promise<void> {
     const ids = all.map(({ id }) => id);
     return this.pauses.run(ids, async () => {
@@ -102,16 +102,16 @@ export class Snapshots {
       if (!first) return;
       for (const id of ids) this.undisturbed.add(id);
       const writers = (await Promise.all(all.map((copy) => this.writers(copy)))).flat();
-      const sinceMs = this.world.clock.nowMs();
+      let sinceMs: number | undefined;
       try {
-        await this.copies.pause(first, [...new Set(writers.map(({ id }) => id))]);
+        sinceMs = await this.copies.pause(first, [...new Set(writers.map(({ id }) => id))]);
         await work();
         const isUndisturbed = ids.every((id) => this.undisturbed.delete(id));
         if (!isUndisturbed || writers.some(({ state }) => state !== "running"))
           throw new Error("a task was starting while the snapshot was taken: try again");
       } finally {
-        await this.copies.resume(first);
-        if (writers.length > 0) paused?.(sinceMs);
+        const endMs = await this.copies.resume(first);
+        if (writers.length > 0 && sinceMs !== undefined) paused?.(endMs - sinceMs);
       }
     });
   }

@@ -41,10 +41,10 @@ export class StandbySources {
 
   /** A pause counts for the next interval even if the cut fails. */
   private async cut(all: readonly LocalCopy[], round: string): Promise<RoundAnswer> {
-    const { clock, driver } = this.world;
+    const { driver } = this.world;
     let pauseMs: number | undefined;
     const still = (work: () => Promise<void>): Promise<void> =>
-      this.snapshots.still(all, work, (sinceMs) => (pauseMs = clock.nowMs() - sinceMs));
+      this.snapshots.still(all, work, (tookMs) => (pauseMs = tookMs));
     try {
       return { changes: await driver.standby.cut(all, round, still), pauseMs };
     } catch (error) {
