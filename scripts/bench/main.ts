@@ -40,6 +40,7 @@ import { runHttpsBench } from "./worker/https";
 import { runJobStepsBench } from "./worker/job-steps";
 import { runOverloadBench } from "./worker/overload";
 import { runRollingUpdateBench } from "./worker/rolling-update";
+import { runStandbyBench } from "./worker/standby";
 import { runVolumesBench } from "./worker/volumes";
 
 interface Bench {
@@ -156,6 +157,13 @@ const benches: readonly Bench[] = [
     about: "the start of a task with a volume, and its synchronous writes, beside a plain folder",
     defaultRounds: 7,
     run: runVolumesBench,
+  },
+  {
+    name: "standby",
+    about:
+      "a standby copy's round beside a bare rsync, its writer's delays, and an unchanged volume",
+    defaultRounds: 3,
+    run: runStandbyBench,
   },
   {
     name: "postgres-archive",

@@ -279,7 +279,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes volume-data restores drills point-in-time model-seeds worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data standby standby-power restores drills point-in-time model-seeds worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [
