@@ -1,6 +1,8 @@
 import type { VolumeInput } from "../../src/contract/index";
 import { volumeMetrics } from "../../src/frameworks/volumes/metrics";
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
+import type { Registry } from "../../src/frameworks/volumes/registry";
+import { Standbys } from "../../src/frameworks/volumes/standbys";
 import { someOf } from "../share";
 import type { ClusterWorld } from "./cluster-world";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -57,6 +59,8 @@ async function kill(node: string): Promise<void> {
 
 const runsOn = (node: string) => () => writers().some(({ machine }) => machine.name === node);
 
+afterEach(() => jest.restoreAllMocks());
+
 describe("a standby copy", () => {
   beforeEach(() => start("usual"));
 
@@ -109,6 +113,7 @@ describe("a standby copy", () => {
     await cluster.declare("trio", { members: 3 });
     await cluster.declare("site", { storage: "store" });
     await cluster.declare("unused");
+    await cluster.declare("whole-osd", { essential: false });
     await world.put(mounting("rest", ["off", "site"]));
     for (const node of world.names) diskOf(node).lack = "it lacks the package rsync";
     await deploy();
@@ -119,10 +124,27 @@ describe("a standby copy", () => {
       "its storage 'store' keeps copies itself",
       "its members replicate each other",
       "it has no data yet",
+      "its members replicate each other",
     ]);
     expect([standbyCopies(), problems().filter(({ name }) => name !== "site")]).toEqual([[], []]);
     for (const node of world.names) diskOf(node).lack = undefined;
     await once("a copy", () => standby()?.copy, 700_000);
+  });
+
+  it("is not made while an agent of 0.5.0 is left", async () => {
+    const wake = jest.spyOn(Standbys.prototype, "wake");
+    await cluster.declare("data");
+    const { host } = Reflect.get(wake.mock.contexts[0] as Standbys, "registry") as Registry;
+    const agents = jest.spyOn(host, "agents").mockReturnValue(new Map([["n4", "0.5.0"]]));
+    await deploy();
+    await cluster.pass(300_000);
+    expect(standby()?.reason).toContain("upgrade first the agents of n4 (0.5.0)");
+    expect([JSON.stringify(world.store.state.items).includes("standby"), problems()]).toEqual([
+      false,
+      [],
+    ]);
+    agents.mockRestore();
+    await once("a copy", () => standby()?.copy, 30_000);
   });
 
   it("keeps its state when the source is emptied, until a person decides", async () => {

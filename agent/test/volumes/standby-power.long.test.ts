@@ -14,19 +14,23 @@ import type * as RunProgram from "../../src/adapters/system/run-program";
 import type * as Files from "../../src/lib/files/index";
 import type { VolumeForm } from "../../src/model/volume/volume";
 import { describeWith, powerCutProbe } from "../needs";
+import { described } from "./awkward-files";
 import { dataOf, type Held, promote, round, type StandbyNode, startNodes } from "./standby-node";
 
 jest.setTimeout(1_200_000);
 
 /** A step is a program that a node runs, or a record that it writes. */
 const mockSteps = {
+  /** The folder of the node whose steps count. */
+  place: "",
   left: Infinity,
   running: 0,
   isOver: false,
   cut: (): Promise<void> => Promise.resolve(),
-  async take<T>(work: () => Promise<T>): Promise<T> {
-    if (this.left-- === 0) await this.cut();
-    if (this.isOver) throw new Error("the power is cut");
+  async take<T>(subject: string, work: () => Promise<T>): Promise<T> {
+    const counts = subject.includes(this.place);
+    if (counts && this.left-- === 0) await this.cut();
+    if (counts && this.isOver) throw new Error("the power is cut");
     this.running++;
     return work().finally(() => this.running--);
   },
@@ -35,13 +39,13 @@ const mockSteps = {
 jest.mock("../../src/adapters/system/run-program", () => {
   const real = jest.requireActual<typeof RunProgram>("../../src/adapters/system/run-program");
   const runProgram: typeof real.runProgram = (...all) =>
-    mockSteps.take(() => real.runProgram(...all));
+    mockSteps.take(all[0].join(), () => real.runProgram(...all));
   return { ...real, runProgram };
 });
 jest.mock("../../src/lib/files/index", () => {
   const real = jest.requireActual<typeof Files>("../../src/lib/files/index");
   const replaceFile: typeof real.replaceFile = (...all) =>
-    mockSteps.take(() => real.replaceFile(...all));
+    mockSteps.take(all[0], () => real.replaceFile(...all));
   return { ...real, replaceFile };
 });
 
@@ -63,6 +67,16 @@ async function mountNew(file: string, place: string, size: string, type: string)
   await run("truncate", ["--size", size, file]);
   await run(`mkfs.${type}`, ["-q", file]);
   await run("mount", ["-o", "loop", file, place]);
+}
+
+async function withDisks(form: VolumeForm): Promise<[StandbyNode, StandbyNode]> {
+  for (const node of started.nodes) {
+    const { file, place } = diskOf(node);
+    await unmountAll(place);
+    await mountNew(file, place, "400M", form === "btrfs" ? "btrfs" : "ext4");
+    node.boot();
+  }
+  return started.nodes as [StandbyNode, StandbyNode];
 }
 
 async function unmountAll(place: string): Promise<void> {
@@ -88,7 +102,7 @@ async function withPowerCut(node: StandbyNode, step: number, work: () => Promise
       run("fsfreeze", ["--unfreeze", shelf]),
     );
   };
-  Object.assign(mockSteps, { left: step, cut: () => (cutting = cut()) });
+  Object.assign(mockSteps, { place, left: step, cut: () => (cutting = cut()) });
   await work().catch((error: unknown) => cutting ?? Promise.reject(error as Error));
   mockSteps.left = Infinity;
   await (cutting ?? cut());
@@ -160,18 +174,13 @@ async function expectOneMoment(copies: readonly Held[], least: number): Promise<
   expect(rows).toBeGreaterThanOrEqual(least);
 }
 
-/**
- * The standby copies take over after each cut, and are the sources of the next trial. Resolves to them,
- * and to whether the round had a step of that number.
- */
-async function trial(sources: readonly Held[], form: VolumeForm, victim: string, step: number) {
-  const from = (sources[0] as Held).node;
-  const to = started.nodes.find((one) => one !== from) as StandbyNode;
-  await to.removeAll();
+/** The standby copies take over after the cut. Resolves to whether the node had a step of that number. */
+async function trial(form: VolumeForm, victim: string, step: number): Promise<boolean> {
+  const [from, to] = await withDisks(form);
   const pairs: [Held, Held][] = [];
-  for (const source of sources)
-    pairs.push([source, await to.make(source.copy.volume, form, { isStandby: true })]);
-  await startWriter(sources);
+  for (const volume of volumes)
+    pairs.push([await from.make(volume, form), await to.make(volume, form, { isStandby: true })]);
+  await startWriter(pairs.map(([source]) => source));
   let least = written;
   expect((await round(pairs)).failure).toBeUndefined();
   const isCut = await withPowerCut(victim === "source" ? from : to, step, async () => {
@@ -189,7 +198,7 @@ async function trial(sources: readonly Held[], form: VolumeForm, victim: string,
   await withPowerCut(to, step % 17, takeOver);
   const copies = await takeOver();
   await expectOneMoment(copies, least);
-  return { copies, isCut };
+  return isCut;
 }
 
 describeWith("root, loop devices and btrfs", powerCutProbe, "a standby copy", () => {
@@ -212,6 +221,25 @@ describeWith("root, loop devices and btrfs", powerCutProbe, "a standby copy", ()
     fs.rmSync(folder, { recursive: true });
   });
 
+  it("of one btrfs volume pauses no task, and finds no change in a volume that rests", async () => {
+    const [from, to] = await withDisks("btrfs");
+    const pair = [
+      await from.make("files", "btrfs"),
+      await to.make("files", "btrfs", { isStandby: true }),
+    ] as const;
+    await startWriter([pair[0], await from.make("db", "btrfs")]);
+    const { failure, pauseMs } = await round([pair]);
+    expect([failure, pauseMs]).toEqual([undefined, undefined]);
+    await stopWriter();
+    const prepare = jest.spyOn(to.driver.standby, "prepare");
+    await waitFor("a round without changes", 60_000, async () => {
+      prepare.mockClear();
+      return (await round([pair])).failure === undefined && prepare.mock.calls.length === 0;
+    });
+    expect(described(await dataOf(pair[1]))).toEqual(described(await dataOf(pair[0])));
+    await from.removeAll();
+  });
+
   const cases = (["directory", "image", "btrfs"] as const).flatMap((form) =>
     ["source", "standby"].map((victim) => [form, victim] as const),
   );
@@ -219,18 +247,10 @@ describeWith("root, loop devices and btrfs", powerCutProbe, "a standby copy", ()
   it.each(cases)(
     "of the form %s holds a state that existed when the %s loses power",
     async (form, victim) => {
-      for (const node of started.nodes) {
-        const { file, place } = diskOf(node);
-        await mountNew(file, place, "400M", form === "btrfs" ? "btrfs" : "ext4");
-        node.boot();
-      }
-      let sources: readonly Held[] = [];
-      for (const volume of volumes)
-        sources = [...sources, await (started.nodes[0] as StandbyNode).make(volume, form)];
       let step = 0;
-      for (let isCut = true; isCut; step++)
-        ({ copies: sources, isCut } = await trial(sources, form, victim, step));
-      expect(step).toBeGreaterThan(30);
+      while (await trial(form, victim, step)) step++;
+      process.stderr.write(`standby-power: ${form}, ${step} steps of the ${victim}\n`);
+      expect(step).toBeGreaterThan(10);
     },
   );
 });

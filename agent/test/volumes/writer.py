@@ -30,4 +30,4 @@ while True:
     git("-c", "maintenance.auto=false", "commit", "--quiet", "--allow-empty", "--message", str(number))
     database.execute("insert into numbers values (?, randomblob(3000))", (number,))
     print(number, flush=True)
-    time.sleep(0.05)
+    time.sleep(0.1)

@@ -16,11 +16,16 @@ export function firstOf({ states: [first = freshMember] }: Volume): Member {
   return first;
 }
 
+/** Ceph declares one volume for each OSD, and says that it can spare any of them. */
+function replicates({ members, essential, standby, standbyEveryMs }: Volume): boolean {
+  return members > 1 || (essential === false && !standby && standbyEveryMs === undefined);
+}
+
 /** Why the volume gets no standby copy in any cluster. undefined: it should have one. */
 export function exemptionOf(volume: Volume, number = 0): string | undefined {
   const member = volume.states[number] ?? freshMember;
   const storage = member.copy ? member.copy.storage : volume.storage;
-  if (volume.members > 1) return "its members replicate each other";
+  if (replicates(volume)) return "its members replicate each other";
   if (storage !== undefined) return `its storage '${storage}' keeps copies itself`;
   if (volume.standby === false) return "it has 'standby: false'";
   if (volume.removed || number > 0) return "no program declares it";
