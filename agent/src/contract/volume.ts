@@ -142,7 +142,7 @@ export interface StandbyView {
 }
 
 /** All times are calendar times. */
-export interface TakeoverView {
+interface TakeoverView {
   readonly atMs: number;
   /** The volume lacks the writes after this time. */
   readonly stateMs: number;

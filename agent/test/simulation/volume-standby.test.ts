@@ -151,7 +151,7 @@ describe("a standby copy", () => {
     await protect();
     await cluster.pass(31_000);
     const { id = "" } = standby()?.copy ?? {};
-    const [{ source = "" } = {}] = writers();
+    const source = writers()[0]?.source ?? "";
     cluster.rules.hasOwnPrograms = true;
     await cluster.pass(31_000);
     const before = rows();
@@ -293,7 +293,7 @@ describe("a takeover", () => {
   it("runs the service within 30 s, and the returning node keeps its newer data", async () => {
     await protect({ backup, onNodeGone: "restore" }, ["data", "log"]);
     await cluster.pass(45_000);
-    const [{ source = "" } = {}] = writers();
+    const source = writers()[0]?.source ?? "";
     await kill(home);
     const before = rows();
     await cluster.pass(600_000);

@@ -6,7 +6,13 @@ import { startGrpc } from "../../src/api/grpc/gate";
 import { PeerClient } from "../../src/api/grpc/peer-client";
 import { serve } from "../../src/api/grpc/peer-server";
 import { volumeService } from "../../src/api/grpc/volume-service";
-import type { CopyOrder, LocalCopy, VolumeOrder } from "../../src/model/volume/order";
+import type {
+  CopyOrder,
+  DataSource,
+  LocalCopy,
+  VolumeAnswer,
+  VolumeOrder,
+} from "../../src/model/volume/order";
 import type { StandbyReport } from "../../src/model/volume/standby";
 import type { VolumeForm } from "../../src/model/volume/volume";
 import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
@@ -15,7 +21,7 @@ import { TestAuthority } from "../fakes/certificates";
 import { MemoryDisk } from "../fakes/memory-disk";
 import { silentLog as log } from "../fakes/silent-log";
 
-export type Tasks = Pick<Containers, "list" | "pause">;
+type Tasks = Pick<Containers, "list" | "pause">;
 
 const noTasks: Tasks = { list: () => Promise.resolve([]), pause: () => Promise.resolve() };
 
@@ -60,7 +66,7 @@ export class StandbyNode {
   }
 
   /** Repeats the order until it is done, as the master does. */
-  async obey(order: VolumeOrder) {
+  async obey(order: VolumeOrder): Promise<VolumeAnswer> {
     for (const { keeper } = this; ;) {
       const answer = await keeper.obey(order);
       if (answer.kind === "failed") throw new Error(answer.message);
@@ -73,7 +79,11 @@ export class StandbyNode {
     return { node: this, copy: ("copy" in answer ? answer.copy : undefined) as LocalCopy };
   }
 
-  async make(volume: string, form: VolumeForm, { sizeMiB = 32, isStandby = false } = {}) {
+  async make(
+    volume: string,
+    form: VolumeForm,
+    { sizeMiB = 32, isStandby = false } = {},
+  ): Promise<Held> {
     const wish = { kind: "make", volume, uid: "u", member: 0, sizeMiB, form, isStandby } as const;
     const made = await this.order({ id: random.hex(8), mark: "" }, wish);
     return isStandby ? made : promote(made);
@@ -93,7 +103,10 @@ function clientOf(...[tls, locate]: [Tls, (node: string) => [string, number]]) {
 type Tls = Awaited<ReturnType<TestAuthority["issue"]>>;
 
 /** One node for each folder. `address` is a loopback address that nobody else uses. */
-export async function startNodes(address: string, roots: readonly string[]) {
+export async function startNodes(
+  address: string,
+  roots: readonly string[],
+): Promise<{ readonly nodes: StandbyNode[]; close(): Promise<unknown> }> {
   const tls = await (await TestAuthority.make()).issue("n1", address);
   const ports = new Map<string, number>();
   const client = clientOf(tls, (node) => [address, ports.get(node) ?? 0]);
@@ -120,7 +133,7 @@ export function dataOf({ node, copy }: Held): Promise<string> {
   return node.driver.mount(copy);
 }
 
-export function sourceOf({ node, copy }: Held) {
+export function sourceOf({ node, copy }: Held): DataSource {
   return { node: node.name, copy: copy.id, mark: copy.mark };
 }
 

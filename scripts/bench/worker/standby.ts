@@ -162,8 +162,9 @@ async function whileWriting(
   const { tasks } = node;
   node.tasks = {
     list: () => Promise.resolve([{ id, state: "running", spec } as never]),
-    pause: async (_, isPaused) =>
-      void (await engine("POST", `/containers/${id}/${isPaused ? "pause" : "unpause"}`)),
+    pause: async (_, isPaused) => {
+      await engine("POST", `/containers/${id}/${isPaused ? "pause" : "unpause"}`);
+    },
   };
   try {
     await sleep(2000);

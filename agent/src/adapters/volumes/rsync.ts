@@ -121,7 +121,12 @@ async function receiveBy(
 }
 
 /** Copies the listed entries with the folders above them. With an empty list, that is the root alone. */
-export async function copyListed(from: string, to: string, list: string, signal?: AbortSignal) {
+export async function copyListed(
+  from: string,
+  to: string,
+  list: string,
+  signal?: AbortSignal,
+): Promise<void> {
   const which = (await stat(list)).size > 0 ? ["--from0", `--files-from=${list}`] : ["--exclude=*"];
   await run([...rsyncKnown, ...which, `${from}/`, to], {
     deadlineMs: longMs,

@@ -7,7 +7,7 @@ import { errorMessage } from "../../model/error-message";
 import { isStopped, type Member, movesToStandby, type Volume } from "../../model/volume/record";
 import type { StandbyReport } from "../../model/volume/standby";
 import type { Timer } from "../../ports/clock";
-import { logIfUnexpected } from "../kit/unexpected";
+import { logIfUnexpected, tolerate } from "../kit/unexpected";
 import type { DiskAccount } from "./disk-account";
 import { Pass } from "./pass";
 import { type Registry, withMember } from "./registry";
@@ -58,8 +58,9 @@ export class Standbys {
     this.wake(registry.host.recovering() ? soonMs : lookEveryMs);
     if (registry.host.recovering() || registry.host.unread()) return;
     this.forgetRemoved();
-    const plan = new StandbyPlan(registry, this.account, (...key) => this.refusalOf(...key));
+    let plan: StandbyPlan | undefined;
     for (const group of groupsOf(registry)) {
+      plan ??= new StandbyPlan(registry, this.account, (...key) => this.refusalOf(...key));
       if (group.some(({ name }) => this.busy.has(name))) continue;
       for (const { name } of group) this.busy.add(name);
       void this.step(group, plan)
@@ -92,19 +93,25 @@ export class Standbys {
     const source = firstOf(group[0] as Volume).copy?.node ?? "";
     const kept = group.filter((one) => firstOf(one).standby);
     const node = standbyNodeOf(kept);
-    const hasSources = group.every((one) => hasSource(registry, firstOf(one)));
     this.watch(kept, source);
     // The source of a move that may go back is another than the member's copy.
     if (kept.some((one) => firstOf(one).standby?.of !== firstOf(one).copy?.id)) return Infinity;
-    if (hasSources && !group.some((one) => firstOf(one).move)) {
-      const misplaced = kept.filter((one) => firstOf(one).standby?.node !== node);
-      if (misplaced.length > 0) return this.drop(misplaced);
-      if (node !== undefined && this.mustLeave(group, node, plan)) return this.drop(kept);
-      if (kept.length < group.length) return this.place(group, source, node, plan);
-    }
+    const placing = this.rearrange(group, kept, source, plan);
+    if (placing) return placing;
     const there = kept.filter((one) => firstOf(one).standby?.node === node);
     if (node === undefined || !registry.master.isAttached(node)) return Infinity;
     return registry.isGone(source) ? this.takeOver(there, node, source) : this.keep(there, node);
+  }
+
+  /** Copies come and go only while all sources exist and rest. undefined: there is nothing to change. */
+  private rearrange(group: Group, kept: Group, source: string, plan: StandbyPlan) {
+    const rests = (member: Member): boolean => hasSource(this.registry, member) && !member.move;
+    if (!group.map(firstOf).every(rests)) return undefined;
+    const node = standbyNodeOf(kept);
+    const misplaced = kept.filter((one) => firstOf(one).standby?.node !== node);
+    if (misplaced.length > 0) return this.drop(misplaced);
+    if (node !== undefined && this.mustLeave(group, node, plan)) return this.drop(kept);
+    return kept.length < group.length ? this.place(group, source, node, plan) : undefined;
   }
 
   private isSpent(volume: Volume): boolean {
@@ -144,19 +151,12 @@ export class Standbys {
   private async place(group: Group, source: string, home: string | undefined, plan: StandbyPlan) {
     const { registry } = this;
     const lacking = group.filter((one) => !firstOf(one).standby);
-    const refusal = this.refusalOf(group[0]?.name ?? "", source);
-    const choice =
-      refusal === undefined
-        ? home === undefined
-          ? plan.choose(group, source)
-          : { node: home }
-        : { reason: `node ${source} cannot send one: ${refusal}` };
+    const choice = this.choose(group, source, home, plan);
     for (const { name } of lacking)
       registry.standbyReasons.set(name, "reason" in choice ? choice.reason : undefined);
     if ("reason" in choice) return Infinity;
     for (const node of [source, choice.node]) {
-      const report = await this.ask([], node);
-      const why = report?.lack ?? (node !== source && report?.isCramped ? cramped : undefined);
+      const why = await this.lackOf(node, node === source);
       if (why === undefined) continue;
       this.refuse(group, node, why);
       return node === home ? this.drop(group) : 0;
@@ -169,6 +169,17 @@ export class Standbys {
         of: member.copy?.id ?? "",
       },
     }));
+  }
+
+  private choose(group: Group, source: string, home: string | undefined, plan: StandbyPlan) {
+    const refusal = this.refusalOf(group[0]?.name ?? "", source);
+    if (refusal !== undefined) return { reason: `node ${source} cannot send one: ${refusal}` };
+    return home === undefined ? plan.choose(group, source) : { node: home };
+  }
+
+  private async lackOf(node: string, isSource: boolean): Promise<string | undefined> {
+    const { lack, isCramped } = (await this.ask([], node)) ?? {};
+    return lack ?? (isCramped && !isSource ? cramped : undefined);
   }
 
   private async takeOver(group: Group, node: string, source: string): Promise<number> {
@@ -223,7 +234,7 @@ export class Standbys {
         : await pass.make(standby, { needsRoom: true, isStandby: true });
       if (!fitted) return 0;
       await this.store([volume], () => ({ ...member, standby: { ...standby, ...fitted } })).catch(
-        () => 0,
+        tolerate(registry.host, "storing a standby copy"),
       );
       return 0;
     } catch (error) {
@@ -261,6 +272,7 @@ export class Standbys {
     // The store was set back. The search for copies finds these, and nothing may delete them.
     if (ended("promoted").length > 0)
       return (await this.store(ended("promoted"), (one) => ({ ...one, standby: undefined }))) === 0;
+    if (ended("spoiled").length > 0) return (await this.drop(ended("spoiled"), false)) === 0;
     const missing = ended("missing");
     const mustYield = isCramped && group.every((one) => hasSource(this.registry, firstOf(one)));
     if (mustYield && !emptied) this.refuse(group, node, cramped);
@@ -291,8 +303,8 @@ export class Standbys {
     return answer.kind === "standby" ? answer : undefined;
   }
 
-  private drop(group: Group): Promise<number> {
-    return this.store(group, (member) => withoutStandby(this.registry, member));
+  private drop(group: Group, mayKeep = true): Promise<number> {
+    return this.store(group, (member) => withoutStandby(this.registry, member, mayKeep));
   }
 
   /** Only if the records are still as the step saw them. Otherwise the next step decides again. */

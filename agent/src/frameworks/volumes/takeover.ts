@@ -8,7 +8,8 @@ import {
   type Volume,
   withoutMove,
 } from "../../model/volume/record";
-import { withinMs } from "../../ports/clock";
+import { sleep } from "../../ports/clock";
+import { tolerate } from "../kit/unexpected";
 import { type Registry, withMember } from "./registry";
 import { changed } from "./restore";
 import { firstOf, groupsOf } from "./standby-plan";
@@ -22,7 +23,10 @@ export function completeStandby({ standby, copy }: Member): Standby | undefined 
 }
 
 /** The standby copy that could take over at this moment, with the time of its state. */
-export function readyStandby(registry: Registry, member: Member) {
+export function readyStandby(
+  registry: Registry,
+  member: Member,
+): { readonly standby: Standby; readonly atMs: number } | undefined {
   const standby = completeStandby(member);
   const { atMs } = registry.standbys.get(standby?.id ?? "") ?? {};
   const isReady = standby && atMs !== undefined && registry.master.isAttached(standby.node);
@@ -31,13 +35,13 @@ export function readyStandby(registry: Registry, member: Member) {
 
 /** A person may forget a node that still runs. It returns at once then, and must stay the only writer. */
 export async function isSilent(registry: Registry, node: string): Promise<boolean> {
-  let hasAnswered = false;
-  const asked = registry.order(node, { kind: "standby", copies: [] });
-  const answered = new Promise((resolve) => {
-    asked.then(resolve, () => undefined);
-  }).then(() => (hasAnswered = true));
-  await withinMs(registry.host.clock, silenceMs, answered);
-  return !hasAnswered && registry.isGone(node) && !registry.master.isAttached(node);
+  const { host, master } = registry;
+  const answers: unknown[] = [];
+  void registry
+    .order(node, { kind: "standby", copies: [] })
+    .then((answer) => answers.push(answer), tolerate(host, "asking a forgotten node"));
+  await sleep(host.clock, silenceMs);
+  return answers.length === 0 && registry.isGone(node) && !master.isAttached(node);
 }
 
 /** The records of this volume and of those that are tied to it, with their standby copies as their data. */
@@ -64,18 +68,21 @@ export function isOutdated({ standby, copy, move }: Member): boolean {
 }
 
 /** The member without its standby copy. One that may be the last of its data stays as an old copy. */
-export function withoutStandby({ master }: Registry, before: Member, mayKeep = true): Member {
+export function withoutStandby(registry: Registry, before: Member, mayKeep = true): Member {
   const { standby, move } = before;
   if (!standby) return before;
   const member = move?.other.id === standby.id ? withoutMove(before) : before;
-  const former = member.old.find(({ id }) => id === standby.of);
-  const source = member.copy?.id === standby.of ? member.copy : former;
-  const isInDoubt =
-    source && !former?.discard && (source.missing ?? !master.isAttached(source.node));
-  const isKept = mayKeep && standby.complete && (standby.held ?? isInDoubt);
-  const { restoreId, ended } = former ?? {};
+  const { restoreId, ended } = member.old.find(({ id }) => id === standby.of) ?? {};
+  const isKept =
+    mayKeep && standby.complete && (standby.held ?? isInDoubt(registry, member, standby));
   const old = isKept
     ? { ...retired(standby, false), restoreId, ended }
     : { ...retired(standby, true), unreserved: true };
   return advanced(member, { standby: undefined, old: [...member.old, old] });
+}
+
+/** Whether the data that the standby copy has followed is still wanted, and may be lost. */
+function isInDoubt({ master }: Registry, { copy, old }: Member, { of }: Standby): boolean {
+  const source = copy?.id === of ? copy : old.find(({ id, discard }) => id === of && !discard);
+  return source !== undefined && (source.missing !== undefined || !master.isAttached(source.node));
 }

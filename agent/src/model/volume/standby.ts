@@ -63,8 +63,8 @@ export interface StandbyReport extends Readonly<RoundOutcome> {
   readonly copies: readonly {
     /** Absent until the copy is complete. */
     readonly atMs?: number | undefined;
-    /** It is no standby copy any more. promoted: tasks may have written to it. */
-    readonly end?: "missing" | "promoted";
+    /** It is no standby copy any more. spoiled: a move has rewritten it. promoted: tasks may have had it. */
+    readonly end?: "missing" | "spoiled" | "promoted";
   }[];
   /** Why the node can neither send nor keep a standby copy. */
   readonly lack?: string | undefined;

@@ -49,8 +49,9 @@ export class StandbyCopies {
       ...(isRun && this.outcomes.get(wanted[0]?.copy ?? "")),
       copies: find().map((one, index) => {
         if (one) return { atMs: one.state?.atMs };
-        const { role = "partial" } = this.copies.get(wanted[index]?.copy ?? "") ?? {};
-        return { end: role === "partial" ? "missing" : "promoted" };
+        const { role } = this.copies.get(wanted[index]?.copy ?? "") ?? {};
+        if (role === undefined) return { end: "missing" };
+        return { end: role === "partial" ? "spoiled" : "promoted" };
       }),
       lack: await standby.lack(),
       isCramped: await standby.isCramped(),
@@ -61,7 +62,12 @@ export class StandbyCopies {
    * A move's pass, as a round of the copy's group, so that the copy stays complete. Resolves to whether
    * that has done the pass. false: the copy differs from its source, and is an ordinary copy from now on.
    */
-  async pull(copy: LocalCopy, from: DataSource, last: boolean, signal: AbortSignal) {
+  async pull(
+    copy: LocalCopy,
+    from: DataSource,
+    last: boolean,
+    signal: AbortSignal,
+  ): Promise<boolean> {
     const { group = copy.id } = copy.standby ?? {};
     const ids = this.copies
       .all()
@@ -159,7 +165,6 @@ export class StandbyCopies {
   }
 
   private async follow(round: Round, followers: readonly Follower[], offsetMs: number | undefined) {
-    const { driver } = this.world;
     try {
       const amounts = await round.fetch();
       for (const [index, { copy, state }] of followers.entries()) {
@@ -173,13 +178,15 @@ export class StandbyCopies {
       await this.commit(round.id);
       for (const { copy } of followers) await this.settle(copy);
     } finally {
-      for (const { copy } of followers) {
-        const { applying, next } = this.standbyOf(copy.id);
-        if (!applying && !next) await driver.standby.clear(copy);
-        // A node may be removed at any time, and must not keep a mount then.
-        await driver.unmount(copy);
-      }
+      for (const { copy } of followers) await this.tidy(copy);
     }
+  }
+
+  /** A node may be removed at any time, and must not keep a mount then. */
+  private async tidy(copy: LocalCopy): Promise<void> {
+    const { applying, next } = this.standbyOf(copy.id);
+    if (!applying && !next) await this.world.driver.standby.clear(copy);
+    await this.world.driver.unmount(copy);
   }
 
   /** Completes or forgets an interrupted round. */

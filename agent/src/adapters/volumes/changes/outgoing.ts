@@ -23,7 +23,11 @@ export interface Source {
   readonly form: VolumeForm;
 }
 
-export function script(name: keyof typeof scripts, words: readonly string[], signal?: AbortSignal) {
+export function script(
+  name: keyof typeof scripts,
+  words: readonly string[],
+  signal?: AbortSignal,
+): Promise<string> {
   const options = { deadlineMs: roundStepMs, ...(signal && { signal }) };
   return run(["sh", "-c", scripts[name], name, ...words], options);
 }
@@ -92,7 +96,7 @@ export async function cut(
       throw new Error(`an update would pause its tasks for over ${pauseMaxMs / 1000} s: ${wayOut}`);
     for (const end of ends) if (end.status === "rejected") throw end.reason;
   };
-  const isAtomic = sources.length === 1 && sources.every(({ form }) => forms[form].snapshot);
+  const isAtomic = sources.length === 1 && sources.every(({ form }) => "snapshot" in forms[form]);
   await (isAtomic ? freeze() : still(freeze));
   const changes: Changes[] = [];
   for (const { folder, form } of sources) {
