@@ -131,6 +131,20 @@ describe("a standby copy", () => {
     await once("a copy", () => standby()?.copy, 700_000);
   });
 
+  it("waits while its node takes part in two other first copies", async () => {
+    const constraints = [{ attribute: "node", operator: "LIKE", value: "n[34]" }] as const;
+    const names = ["a", "b", "c", "d", "e"];
+    for (const name of names) await cluster.declare(name, { constraints });
+    await Promise.all(names.map((name) => world.put(mounting(name, [name]))));
+    let most = 0;
+    await once("all copies", () => {
+      const rows = ["n3", "n4"].flatMap((node) => [...diskOf(node).data.values()]);
+      most = Math.max(most, rows.filter(Number.isNaN).length);
+      return names.every((name) => standby(name)?.copy);
+    });
+    expect(most).toBe(2);
+  });
+
   it("is not made while an agent of 0.5.0 is left", async () => {
     const wake = jest.spyOn(Standbys.prototype, "wake");
     await cluster.declare("data");

@@ -27,7 +27,7 @@ const jobs = new FakeJobs();
 jobs.views = [{ ...sampleJob("nightly"), nextMs: [1000], lastSuccessMs: 1000 }];
 const volume = {
   spec: { name: "data", sizeMiB: 2, backup: {} },
-  members: [{ member: 0, usedMiB: 1 }],
+  members: [{ member: 0, usedMiB: 1, standby: { copy: { atMs: 1000 }, everyMs: 1000 } }],
   lastRestore: { atMs: 1000, tookMs: 1000 },
   drill: {},
 };

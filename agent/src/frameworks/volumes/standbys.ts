@@ -20,6 +20,8 @@ const lookEveryMs = 10_000;
 const soonMs = 250;
 /** A node that has failed to keep a copy is not asked again for this long. */
 const refusedForMs = 600_000;
+/** For each node. With two, a large volume does not hold up all small ones. */
+const firstRoundsMax = 2;
 const failedPause = { firstMs: 5000, maxMs: 600_000 };
 
 type Group = readonly Volume[];
@@ -31,6 +33,8 @@ export class Standbys {
   private readonly refusals = new Map<string, { readonly why: string; readonly untilMs: number }>();
   /** By copy: since when its node takes no tasks, monotonic. */
   private readonly awayMs = new Map<string, number>();
+  /** The two nodes of each first round that is under way. */
+  private readonly firstRounds = new Set<readonly string[]>();
   private next: { readonly timer: Timer; readonly atMs: number } | undefined;
 
   constructor(
@@ -209,7 +213,22 @@ export class Standbys {
     if (!group.map(firstOf).every(mayRun)) return Infinity;
     const dueMs = Math.min(...group.map((one) => this.dueMs(one)));
     const leftMs = dueMs - host.clock.nowMs();
-    return leftMs > 0 ? leftMs : this.round(group, node, Math.round(host.clock.wallMs()));
+    return leftMs > 0 ? leftMs : this.update(group, node);
+  }
+
+  /** After an upgrade all volumes need a first copy, and those would take the whole disk and network. */
+  private async update(group: Group, node: string): Promise<number> {
+    const members = group.map(firstOf);
+    const isFirst = members.some(({ standby }) => !standby?.complete);
+    const ends = isFirst ? [node, members[0]?.copy?.node ?? ""] : [];
+    const busyOn = (end: string) => [...this.firstRounds].filter((one) => one.includes(end));
+    if (ends.some((end) => busyOn(end).length >= firstRoundsMax)) return Infinity;
+    this.firstRounds.add(ends);
+    try {
+      return await this.round(group, node, Math.round(this.registry.host.clock.wallMs()));
+    } finally {
+      this.firstRounds.delete(ends);
+    }
   }
 
   private dueMs(volume: Volume): number {
