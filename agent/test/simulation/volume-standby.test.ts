@@ -1,6 +1,8 @@
 import type { VolumeInput } from "../../src/contract/index";
 import { volumeMetrics } from "../../src/frameworks/volumes/metrics";
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
+import type { Registry } from "../../src/frameworks/volumes/registry";
+import { Standbys } from "../../src/frameworks/volumes/standbys";
 import { someOf } from "../share";
 import type { ClusterWorld } from "./cluster-world";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -57,6 +59,8 @@ async function kill(node: string): Promise<void> {
 
 const runsOn = (node: string) => () => writers().some(({ machine }) => machine.name === node);
 
+afterEach(() => jest.restoreAllMocks());
+
 describe("a standby copy", () => {
   beforeEach(() => start("usual"));
 
@@ -109,6 +113,7 @@ describe("a standby copy", () => {
     await cluster.declare("trio", { members: 3 });
     await cluster.declare("site", { storage: "store" });
     await cluster.declare("unused");
+    await cluster.declare("whole-osd", { essential: false });
     await world.put(mounting("rest", ["off", "site"]));
     for (const node of world.names) diskOf(node).lack = "it lacks the package rsync";
     await deploy();
@@ -119,17 +124,48 @@ describe("a standby copy", () => {
       "its storage 'store' keeps copies itself",
       "its members replicate each other",
       "it has no data yet",
+      "its members replicate each other",
     ]);
     expect([standbyCopies(), problems().filter(({ name }) => name !== "site")]).toEqual([[], []]);
     for (const node of world.names) diskOf(node).lack = undefined;
     await once("a copy", () => standby()?.copy, 700_000);
   });
 
+  it("waits while its node takes part in two other first copies", async () => {
+    const constraints = [{ attribute: "node", operator: "LIKE", value: "n[34]" }] as const;
+    const names = ["a", "b", "c", "d", "e"];
+    for (const name of names) await cluster.declare(name, { constraints });
+    await Promise.all(names.map((name) => world.put(mounting(name, [name]))));
+    let most = 0;
+    await once("all copies", () => {
+      const rows = ["n3", "n4"].flatMap((node) => [...diskOf(node).data.values()]);
+      most = Math.max(most, rows.filter(Number.isNaN).length);
+      return names.every((name) => standby(name)?.copy);
+    });
+    expect(most).toBe(2);
+  });
+
+  it("is not made while an agent of 0.5.0 is left", async () => {
+    const wake = jest.spyOn(Standbys.prototype, "wake");
+    await cluster.declare("data");
+    const { host } = Reflect.get(wake.mock.contexts[0] as Standbys, "registry") as Registry;
+    const agents = jest.spyOn(host, "agents").mockReturnValue(new Map([["n4", "0.5.0"]]));
+    await deploy();
+    await cluster.pass(300_000);
+    expect(standby()?.reason).toContain("upgrade first the agents of n4 (0.5.0)");
+    expect([JSON.stringify(world.store.state.items).includes("standby"), problems()]).toEqual([
+      false,
+      [],
+    ]);
+    agents.mockRestore();
+    await once("a copy", () => standby()?.copy, 30_000);
+  });
+
   it("keeps its state when the source is emptied, until a person decides", async () => {
     await protect();
     await cluster.pass(31_000);
     const { id = "" } = standby()?.copy ?? {};
-    const [{ source = "" } = {}] = writers();
+    const source = writers()[0]?.source ?? "";
     cluster.rules.hasOwnPrograms = true;
     await cluster.pass(31_000);
     const before = rows();
@@ -271,7 +307,7 @@ describe("a takeover", () => {
   it("runs the service within 30 s, and the returning node keeps its newer data", async () => {
     await protect({ backup, onNodeGone: "restore" }, ["data", "log"]);
     await cluster.pass(45_000);
-    const [{ source = "" } = {}] = writers();
+    const source = writers()[0]?.source ?? "";
     await kill(home);
     const before = rows();
     await cluster.pass(600_000);
