@@ -95,7 +95,7 @@ describe("a standby copy", () => {
   });
 
   it.each([
-    ["cutMs", 600, "an update pauses its tasks for 0.6 s", 180_000],
+    ["cutMs", 600, "an update pauses its tasks for 0.6 s", 90_000],
     ["scanMs", 2000, "a search for its changes takes 2.0 s of processor time", 250_000],
   ] as const)("is updated less often while %s is long", async (what, ms, slowed, leastMs) => {
     await protect();

@@ -8,8 +8,8 @@ const usualEveryMs = 30_000;
 const shortPauseMs = 200;
 /** A single longer pause may come from a busy machine, so below this it takes two in a row. */
 const longPauseMs = 1000;
-/** After a long pause, tasks run this many times as long before the next. */
-const runsPerPause = 300;
+/** After a long pause, tasks stand still for the same share of the time as with short ones. */
+const runsPerPause = usualEveryMs / shortPauseMs;
 /** Keeps the search for changes under 1 % of a core. */
 const restsPerScan = 125;
 
