@@ -279,7 +279,7 @@ describe("whoever follows the line", () => {
   it("for a Docker volume keeps its data", async () => {
     await start();
     const container = { volumes: [{ source: "files", target: "/files", readOnly: false }] };
-    await deploy(serviceSpec("web", { container } as Partial<ServiceSpec>));
+    await deploy(serviceSpec("web", { container }));
     expect(await effectsOn("web")).toMatchObject([
       { outcome: "down", loss: { kind: "everything" } },
     ]);

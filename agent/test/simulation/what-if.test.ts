@@ -3,7 +3,7 @@ import { SeedFailure, seeds } from "./seeds";
 import { randomProgram } from "./what-if-cluster";
 import { predictKillCompare, type Tally } from "./what-if-outcomes";
 
-/** A cluster takes an eighth of a second, so `npm test` runs half of its usual share. */
+/** A cluster takes a tenth of a second, so `npm test` runs half of its usual share. */
 const all = seeds(isFull ? 1000 : 500);
 /** A hundred clusters have too few alarms for an exact rate. */
 const needlessMost = isFull ? 0.05 : 0.1;
