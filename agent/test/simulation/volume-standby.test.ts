@@ -412,3 +412,25 @@ describe.each(["source", "standby"])("after a power cut of the %s's node", (side
     },
   );
 });
+
+/** Each of the two copies notes the round, commits it, and notes that it is applied. */
+it.each([1, 2, 3, 4, 5, 6])(
+  "both volumes are of one moment if the power fails after record %d of a round",
+  async (count) => {
+    await start("records", 5);
+    const constraints = [{ attribute: "node", operator: "LIKE", value: "n[45]" }] as const;
+    await protect({ constraints }, ["data", "log"]);
+    await cluster.pass(10_000);
+    const { records } = diskOf(second);
+    const set = jest.spyOn(records, "set").mockImplementation((...entry) => {
+      if (set.mock.calls.length === count) world.clock.after(0, () => world.powerOff(second));
+      return Map.prototype.set.apply(records, entry) as typeof records;
+    });
+    await once("the power cut", () => !world.machine(second).up);
+    await kill(home);
+    world.powerOn(second);
+    await forget(home);
+    await once("the service", runsOn(second));
+    expect(cluster.rules.standbys.takeovers).toBe(2);
+  },
+);

@@ -217,6 +217,13 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
     await expectFollows();
   });
 
+  it("is not made on a disk that it would nearly fill", async () => {
+    const { bavail, bsize } = fs.statfsSync(root);
+    const sizeMiB = Math.floor((0.99 * bavail * bsize) / 1024 / 1024);
+    const made = second.make("large", "directory", { sizeMiB, isStandby: true });
+    await expect(made).rejects.toThrow("its disk would be nearly full");
+  });
+
   it("cannot take over before its first round", async () => {
     await expect(promote(standby)).rejects.toThrow("is not complete");
   });

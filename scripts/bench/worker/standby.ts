@@ -55,7 +55,7 @@ export async function runStandbyBench(rounds: number): Promise<Figure[]> {
         const source = await first.make("data", "directory");
         const pair = [source, await second.make("data", "directory", { isStandby: true })] as const;
         const site = { files, pair, data: await dataOf(source), image, signal };
-        for (let number = 0; number < files; number++) write(site, number, 100);
+        await fill(site);
         figures.push(
           ...(await measureRounds(site, rounds)),
           ...(await measureWriter(site, rounds)),
@@ -67,6 +67,14 @@ export async function runStandbyBench(rounds: number): Promise<Figure[]> {
       await started.close();
     }
   });
+}
+
+/** The nodes' connections end unless this process answers their pings. */
+async function fill(site: Site): Promise<void> {
+  for (let number = 0; number < site.files; number++) {
+    write(site, number, 100);
+    if (number % filesInFolder === 0) await sleep(0, undefined, { signal: site.signal });
+  }
 }
 
 function write({ data }: Site, number: number, bytes: number): void {

@@ -18,7 +18,7 @@ import type { VolumeDriver } from "../../ports/volumes";
 import { LocalStandbyDriver } from "./changes/standby-driver";
 import { forms, giveTo, removeSubvolumes, unmount } from "./forms";
 import { removeTree, succeeds } from "./program";
-import { countMiB, needRoom, needRoomFor, shortageOf } from "./room";
+import { countMiB, isCramped, needRoom, needRoomFor, shortageOf } from "./room";
 import { flush } from "./rsync";
 import { SharedDriver } from "./shared-driver";
 import { answer, copyStill, pullFirst, pullLast, type Question, type Request } from "./transfer";
@@ -96,6 +96,8 @@ export class LocalDriver implements VolumeDriver {
     await syncFolder(this.options.root);
     if (adopted !== undefined) return "directory";
     if (order.needsRoom) await needRoom(folder, sizeMiB);
+    if (order.isStandby && (await isCramped(folder, sizeMiB)))
+      throw new Error(`its disk would be nearly full with ${sizeMiB} MiB more`);
     const form = await chooseForm(order, folder, this.options.enforcesSizes);
     await forms[form].make(folder, sizeMiB);
     const data = await forms[form].mount(folder);

@@ -1,10 +1,13 @@
 /** How much of a disk a folder takes, and how much is left. */
 import { statfs } from "node:fs/promises";
+import { usedPercent } from "../../model/node/disk-use";
 import type { Shortage } from "../../model/volume/shortage";
 import { NoRoom } from "../../ports/volumes";
 import { longMs, run } from "./program";
 
 export const mebibyte = 1024 * 1024;
+/** Below the share at which a full disk is a standing problem, so no standby copy raises that. */
+const crampedPercent = 85;
 
 export interface Usage {
   readonly bytes: number;
@@ -33,10 +36,12 @@ export async function needRoom(folder: string, neededMiB: number): Promise<void>
     );
 }
 
-/** Whether the disk has less than a tenth left, and less than 10 GiB. */
-export async function isCramped(folder: string): Promise<boolean> {
-  const { bavail, blocks, bsize } = await statfs(folder);
-  return bavail < blocks / 10 && bavail * bsize < 10 * 1024 * mebibyte;
+/** Whether the disk would be too full for standby copies with so much more on it, in bytes or in inodes. */
+export async function isCramped(folder: string, moreMiB = 0): Promise<boolean> {
+  const { blocks, bfree, bavail, bsize, files, ffree } = await statfs(folder);
+  const more = Math.min(bavail, (moreMiB * mebibyte) / bsize);
+  const after = { blocks, bfree: bfree - more, bavail: bavail - more, files, ffree };
+  return usedPercent(after) > crampedPercent;
 }
 
 /** Rejects unless the folder can hold the source. `isImage`: it has a file system to itself. */

@@ -250,7 +250,7 @@ export class Standbys {
     try {
       const fitted = standby.mark
         ? (await pass.order(standby, { kind: "grow", sizeMiB, isIdle: true })) && { sizeMiB }
-        : await pass.make(standby, { needsRoom: true, isStandby: true });
+        : await pass.make(standby, { isStandby: true });
       if (!fitted) return 0;
       await this.store([volume], () => ({ ...member, standby: { ...standby, ...fitted } })).catch(
         tolerate(registry.host, "storing a standby copy"),
