@@ -61,7 +61,11 @@ describeWith("a lab", missingForLab, "three hosts with packages to upgrade", () 
     await lab.host("h1").shell("touch /run/reboot-required");
     await waitToPass("the problem", patience, async () => {
       expect(await rebootProblems()).toMatchObject([
-        { name: "h1", severity: "warning", message: expect.stringContaining("covey reboot h1") },
+        {
+          name: "h1",
+          severity: "warning",
+          message: expect.stringContaining("covey reboot h1") as string,
+        },
       ]);
     });
   });

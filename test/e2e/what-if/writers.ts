@@ -46,7 +46,7 @@ const work = "/api/v1/repos/ann/work";
 export const apps: readonly App[] = [
   {
     ...{ service: "redmine", volume: "files", domain: domains.redmine, user: "admin" },
-    async write(door, body) {
+    async write(door: Door, body: string): Promise<string> {
       const sent = { type: "application/octet-stream", body };
       const said = await ask(this, door, `/uploads.json?filename=${body}.txt`, sent);
       return `/attachments/download/${(JSON.parse(said) as { upload: { id: number } }).upload.id}.json`;
@@ -54,7 +54,7 @@ export const apps: readonly App[] = [
   },
   {
     ...{ service: "gitea", volume: "repositories", domain: domains.gitea, user: "ann" },
-    async write(door, content) {
+    async write(door: Door, content: string): Promise<string> {
       const body = JSON.stringify({ content: Buffer.from(content).toString("base64") });
       await ask(this, door, `${work}/contents/${content}.txt`, { type: "application/json", body });
       return `${work}/raw/${content}.txt`;

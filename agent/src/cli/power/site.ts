@@ -117,7 +117,11 @@ export async function waitUntil(
 }
 
 /** The master keeps the nodes' tasks stopped for as long as this lease is renewed. */
-export function leaseOn(site: Site, nodes: readonly string[], reason?: "reboot") {
+export function leaseOn(
+  site: Site,
+  nodes: readonly string[],
+  reason?: "reboot",
+): Record<"renew" | "renewIfDue", () => Promise<void>> {
   let renewedMs = -Infinity;
   const renew = async (): Promise<void> => {
     await site.cluster.putShutdown({ nodes, reason }, site.patiently());

@@ -56,14 +56,16 @@ export class Claims {
   private async refuseTaken(spec: ServiceSpec): Promise<void> {
     const { services } = this.host.desired();
     const holders = holdersOf(Object.values(services).filter(({ name }) => name !== spec.name));
-    const shared = this.newClaimsOf(spec).filter(({ domain }) => holders.has(domain));
+    const shared = this.newClaimsOf(spec).flatMap((claim) => {
+      const nearest = nearestTo(claim, holders.get(claim.domain) ?? []);
+      return nearest ? { claim, ...nearest } : [];
+    });
     if (shared.length === 0) return;
     const owners = await this.owners();
     const stackOf = (service: string): string | undefined => owners[`service/${service}`]?.stack;
     const own = stackOf(spec.name);
     const names = [spec.scope, own].filter((name) => name !== undefined);
-    for (const claim of shared) {
-      const { service, path } = nearestTo(claim, holders.get(claim.domain) ?? []) ?? claim;
+    for (const { claim, service, path } of shared) {
       if (own !== undefined && stackOf(service) === own) continue;
       const has = `domain ${claim.domain}${path ?? ""} belongs to service '${service}'`;
       if (path === claim.path)
