@@ -224,6 +224,18 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
     await expect(made).rejects.toThrow("its disk would be nearly full");
   });
 
+  it("waits for a scan that takes longer than an idle connection lasts", async () => {
+    const { standby: driver } = first.driver;
+    const scan = driver.scan.bind(driver);
+    const dueMs = performance.now() + 17_000;
+    jest.spyOn(driver, "scan").mockImplementationOnce(async (...all) => {
+      await waitFor("the slow scan", 60_000, () => performance.now() > dueMs);
+      return scan(...all);
+    });
+    shell("echo 1 >f");
+    await expectFollows();
+  });
+
   it("cannot take over before its first round", async () => {
     await expect(promote(standby)).rejects.toThrow("is not complete");
   });

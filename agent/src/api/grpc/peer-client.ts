@@ -20,6 +20,8 @@ interface Line {
 /** Calls one service of other agents, with one connection to each agent while it is in use. */
 export class PeerClient<Calls extends CallTypes<Calls>, Streams> {
   private readonly lines = new Map<string, Line>();
+  /** The calls that wait for their answers. Such a connection is not idle, however long they take. */
+  private readonly open = new Set<{ readonly client: Client }>();
 
   /** @param endpointOf throws if it does not know the node */
   constructor(
@@ -41,18 +43,21 @@ export class PeerClient<Calls extends CallTypes<Calls>, Streams> {
     const limitMs = deadlineMs + (call.workMs?.(request) ?? 0);
     return new Promise((resolve, reject) => {
       const [address, port] = this.endpointOf(node);
-      this.clientOf(address, port).makeUnaryRequest(
+      const use = { client: this.clientOf(address, port) };
+      use.client.makeUnaryRequest(
         pathOf(this.service, name),
         call.request.encode,
         call.answer.decode,
         request,
         { deadline: Date.now() + limitMs },
         (error, answer) => {
+          this.open.delete(use);
           const isAnswer = error?.code === status.NOT_FOUND && call.notFound !== undefined;
           if (error && !isAnswer) reject(explained(error, address, limitMs));
           else resolve(answer);
         },
       );
+      this.open.add(use);
     });
   }
 
@@ -88,7 +93,10 @@ export class PeerClient<Calls extends CallTypes<Calls>, Streams> {
     clearTimeout(known?.timer);
     const client =
       known?.client ?? connect(this.options, address, port, this.service.isBulk ? bulk : {});
-    const timer = setTimeout(() => this.end(name), idleMs);
+    const timer = setTimeout(() => {
+      if ([...this.open].some((one) => one.client === client)) timer.refresh();
+      else this.end(name);
+    }, idleMs);
     timer.unref();
     this.lines.set(name, { client, timer });
     return client;
