@@ -192,6 +192,42 @@ describe("a standby copy", () => {
     expect([problems(), cluster.member("data").oldCopies]).toEqual([[], []]);
   });
 
+  it("follows a volume whose companion is emptied, and follows that one when it has files again", async () => {
+    await protect({}, ["data", "spool"]);
+    cluster.rules.hasOwnPrograms = true;
+    const sourceOf = (name: string) =>
+      cluster.rules.uses().find(({ volume }) => volume === name)?.source ?? "";
+    diskOf(home).data.set(sourceOf("spool"), 1);
+    await cluster.pass(62_000);
+    const copyOf = (name: string) => diskOf(second).data.get(standby(name)?.copy?.id ?? "");
+    diskOf(home).data.set(sourceOf("spool"), 0).set(sourceOf("data"), 5000);
+    await cluster.pass(300_000);
+    expect([copyOf("data"), copyOf("spool")]).toEqual([5000, 1]);
+    expect(ageMs()).toBeLessThan(35_000);
+    expect(problems()).toMatchObject([{ name: "spool", cause: "standby-old" }]);
+    diskOf(home).data.set(sourceOf("spool"), 2);
+    await once("the end of the problem", () => problems().length === 0);
+    expect(copyOf("spool")).toBe(2);
+  });
+
+  it("leaves a node that has no room for its service, if another has", async () => {
+    await protect();
+    const room = world
+      .masterControl()
+      .nodes()
+      .find(({ name }) => name === second);
+    const constraints = [{ attribute: "node", operator: "LIKE", value: second }] as const;
+    await world.put({
+      ...mounting("large", []),
+      volumes: undefined,
+      constraints,
+      memMiB: room?.total?.memMiB ?? NaN,
+    });
+    await cluster.pass(300_000);
+    expect(standby()?.copy?.node).toBe(second);
+    await once("a copy elsewhere", () => (standby()?.copy?.node ?? second) !== second, 400_000);
+  });
+
   it("outlasts a source that was reinstalled, and the problem says how to use it", async () => {
     await protect();
     const { id = "" } = standby()?.copy ?? {};

@@ -1,6 +1,7 @@
 /** Decides which volumes get a standby copy, on which node, and when a copy goes. */
 import { olderAgents } from "../../contract/index";
 import { grouped } from "../../model/groups";
+import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import { freshMember, type Member, movesToStandby, type Volume } from "../../model/volume/record";
@@ -85,8 +86,22 @@ export class StandbyPlan {
         this.take(member.standby.node, member.standby.sizeMiB);
   }
 
-  takesTasks(node: string): boolean {
-    return this.nodes.has(node);
+  /** Whether the group's services could start on the node at present. */
+  couldRun(group: readonly Volume[], node: string): boolean {
+    const services = this.servicesOf(group);
+    const need = {
+      ...noResources,
+      cpus: sum(services.map((one) => one.cpus * leastOf(one))),
+      memMiB: sum(services.map((one) => one.memMiB * leastOf(one))),
+    };
+    const there = this.nodes.get(node);
+    return there !== undefined && explainShortage(there.free, need) === undefined;
+  }
+
+  /** Whether the group's copies would be of more use on another node. */
+  hasBetterThan(group: readonly Volume[], node: string, source: string): boolean {
+    const choice = this.choose(group, source);
+    return "node" in choice && (!this.nodes.has(node) || this.couldRun(group, choice.node));
   }
 
   /** Why the group's copies must leave the node, which counts as done. undefined: they may stay. */
@@ -108,12 +123,6 @@ export class StandbyPlan {
     const older = olderAgents(firstVersion, agents);
     if (older !== undefined) return { reason: older };
     const sizeMiB = sum(group.map((one) => one.sizeMiB));
-    const services = this.servicesOf(group);
-    const need = {
-      ...noResources,
-      cpus: sum(services.map(({ cpus }) => cpus)),
-      memMiB: sum(services.map(({ memMiB }) => memMiB)),
-    };
     const judged = [...this.nodes.values()]
       .filter(({ node }) => node !== source)
       .map((one) => ({
@@ -121,7 +130,7 @@ export class StandbyPlan {
         rule: "volume",
         message:
           this.refusalOf(group[0]?.name ?? "", one.node) ?? this.explain(group, one, sizeMiB) ?? "",
-        isShort: explainShortage(one.free, need) !== undefined,
+        isShort: !this.couldRun(group, one.node),
         spareMiB: this.spareMiB(one),
       }));
     const [best] = judged

@@ -31,7 +31,7 @@ export class Standbys {
   private readonly busy = new Set<string>();
   /** By `VOLUME NODE`. */
   private readonly refusals = new Map<string, { readonly why: string; readonly untilMs: number }>();
-  /** By copy: since when its node takes no tasks, monotonic. */
+  /** By copy: since when its services could not start on its node, monotonic. */
   private readonly awayMs = new Map<string, number>();
   /** The two nodes of each first round that is under way. */
   private readonly firstRounds = new Set<readonly string[]>();
@@ -135,7 +135,7 @@ export class Standbys {
         : undefined;
   }
 
-  /** A copy waits for a node that is drained or down, because a new one would be sent whole. */
+  /** A copy waits for a node that is drained, down or too full for its services, because a new one would be sent whole. */
   private mustLeave(group: Group, node: string, plan: StandbyPlan): boolean {
     const why = plan.evict(group, node);
     if (why !== undefined) {
@@ -145,10 +145,10 @@ export class Standbys {
     const [volume] = group as [Volume];
     const { id = "" } = firstOf(volume).standby ?? {};
     const nowMs = this.registry.host.clock.nowMs();
-    const sinceMs = plan.takesTasks(node) ? nowMs : (this.awayMs.get(id) ?? nowMs);
+    const sinceMs = plan.couldRun(group, node) ? nowMs : (this.awayMs.get(id) ?? nowMs);
     this.awayMs.set(id, sinceMs);
     const isOverdue = nowMs - sinceMs >= volume.replaceAfterMs + lookEveryMs;
-    return isOverdue && "node" in plan.choose(group, firstOf(volume).copy?.node ?? "");
+    return isOverdue && plan.hasBetterThan(group, node, firstOf(volume).copy?.node ?? "");
   }
 
   /** `home`: other volumes of the group have their copies there. */

@@ -10,7 +10,7 @@ import type {
 import { withinMs } from "../../ports/clock";
 import type { LocalCopies, VolumeWorld } from "./local-copies";
 import type { Operations } from "./operations";
-import { type Follower, Round } from "./standby-round";
+import { emptiedError, type Follower, Round } from "./standby-round";
 import { Turns } from "./turns";
 
 const sourceAnswersMs = 2000;
@@ -73,8 +73,9 @@ export class StandbyCopies {
       .all()
       .filter(({ id, standby }) => id === copy.id || standby?.group === group)
       .map(({ id }) => id);
-    const { failure } = await this.update(ids, undefined, signal);
+    const { failure, emptied } = await this.update(ids, undefined, signal);
     if (failure !== undefined) throw new Error(failure);
+    if (emptied?.includes(copy.id)) throw emptiedError(copy);
     if (!last) return true;
     const compare = () => this.world.driver.standby.isEqual(copy, from, signal);
     if (await this.turns.run([copy.id], compare)) return true;
@@ -139,10 +140,8 @@ export class StandbyCopies {
     this.rounds.set(abort, ids);
     try {
       await this.turns.run(ids, async () => {
-        const followers = await this.followers(ids);
         const ended = AbortSignal.any([signal, abort.signal]);
-        const round = new Round(this.world, followers, outcome, ended);
-        if (followers.length > 0) await this.follow(round, followers, offsetMs);
+        await this.followIntact(await this.followers(ids), outcome, { ended, offsetMs });
       });
     } catch (error) {
       outcome.failure = errorMessage(error);
@@ -150,6 +149,21 @@ export class StandbyCopies {
     this.rounds.delete(abort);
     for (const id of ids) if (this.copies.get(id)?.standby) this.outcomes.set(id, outcome);
     return outcome;
+  }
+
+  /** The copy of an emptied source keeps its state. That must not let the others of its group grow old. */
+  private async followIntact(
+    followers: readonly Follower[],
+    outcome: RoundOutcome,
+    terms: { readonly ended: AbortSignal; readonly offsetMs: number | undefined },
+  ): Promise<void> {
+    if (followers.length === 0) return;
+    const round = new Round(this.world, followers, outcome, terms.ended);
+    await this.follow(round, followers, terms.offsetMs).catch((error: unknown) => {
+      const intact = followers.filter(({ copy }) => !outcome.emptied?.includes(copy.id));
+      if (intact.length === 0 || intact.length === followers.length) throw error;
+      return this.followIntact(intact, outcome, terms);
+    });
   }
 
   /** After a move's last pass, the master may have switched to the copy. */

@@ -24,6 +24,10 @@ export interface Follower {
   readonly state: LocalStandby["state"];
 }
 
+export function emptiedError({ volume }: LocalCopy): Error {
+  return new Error(`volume '${volume}' has lost most of its data`);
+}
+
 /** Fetches the changes of a group of sources. It does not touch the data of a complete copy. */
 export class Round {
   readonly id: string;
@@ -83,8 +87,8 @@ export class Round {
     });
     const [first] = emptied;
     if (!first) return answer;
-    this.outcome.emptied = emptied.map(({ copy }) => copy.id);
-    throw new Error(`volume '${first.copy.volume}' has lost most of its data`);
+    this.outcome.emptied = [...(this.outcome.emptied ?? []), ...emptied.map(({ copy }) => copy.id)];
+    throw emptiedError(first.copy);
   }
 
   private send(step: RoundRequest["step"]): Promise<RoundAnswer> {
