@@ -209,6 +209,9 @@ describe("whoever follows the line", () => {
     });
     await cluster.until("the copy", () => cluster.member("data").standby?.copy !== undefined);
     const line = await lineFor("db");
+    expect(await effectsOn("db")).toMatchObject([
+      { outcome: "does-not-fit", loss: { kind: "since-standby" } },
+    ]);
     const [, node = ""] = /^give node '(\w+)'/.exec(line) ?? [];
     await grow(node, line);
     expect(await breaches()).toEqual([]);

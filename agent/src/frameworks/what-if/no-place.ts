@@ -49,7 +49,10 @@ export function explainNoPlace(unplaced: Unplaced): Pick<Verdict, "reason" | "me
   if (nearest) {
     const reason = `${nearest.node} is ${lackOf(need, nearest).words} short`;
     if (by("volume").length > 0)
-      return { reason, mend: `give node '${nearest.node}' ${amountWords(newNode)} more` };
+      return {
+        reason,
+        mend: `give node '${nearest.node}' ${amountWords(newNode)} more, because all else that moves may go there first`,
+      };
     const meets = need.constraints.length > 0 ? ", which meets its constraints" : "";
     return { reason, mend: addNode + meets };
   }

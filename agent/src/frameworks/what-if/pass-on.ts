@@ -35,7 +35,14 @@ export function passOn({ users }: Survey, own: readonly Effect[]): Effect[] {
       outages.set(key, outage);
       queue.push(outage);
     }
-  return Array.from(outages.values(), ({ effect }) => effect);
+  const effects = new Map(Array.from(outages, ([key, { effect }]) => [key, effect]));
+  for (const { loss, ...volume } of own.filter(({ kind, loss }) => kind === "volume" && loss))
+    for (const key of (users.get(thingKey(volume)) ?? []).map(thingKey)) {
+      // Whatever keeps a service down, it returns without the data that its volume has lost.
+      const effect = effects.get(key);
+      if (effect && !effect.loss) effects.set(key, { ...effect, loss });
+    }
+  return [...effects.values()];
 }
 
 /** A service that only waits for its data takes the words of its volume, which name the way out. */
