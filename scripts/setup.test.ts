@@ -120,6 +120,7 @@ function readyMachine(tools: Tools): Machine {
     "openssl",
     "rsync",
     "mkfs.btrfs",
+    "sqlite3",
     "ip",
     "nft",
     "gpg",

@@ -11,7 +11,11 @@ let line: CommandLine;
 beforeAll(async () => {
   line = await CommandLine.at("127.77.5.163");
 });
-beforeEach(() => line.start());
+beforeEach(async () => {
+  await line.start();
+  // `covey reboot` works only in the cluster's project.
+  line.files["/home/me/project/terraform.tfstate"] = line.state("demo");
+});
 afterEach(() => line.close());
 
 const commands = Object.values(problemTable)

@@ -25,7 +25,7 @@ export { principalSchema } from "./principal";
 export { retireSchema, rollbackSchema, serviceSchema } from "./service";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";
 export { importPieceSchema, importSchema, volumeActionSchema, volumeSchema } from "./volume";
-export { plannedChangesSchema, survivalSchema, whatIfSchema } from "./what-if";
+export { plannedChangesSchema, survivalSchema, whatIfSchema } from "./what-if-requests";
 
 export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false) });
 

@@ -1,11 +1,8 @@
-import * as z from "zod";
 import type { Field, InputOf } from "../model/definition/field";
 import { list, object, text } from "../model/definition/field";
 import { jobFields } from "../model/job";
 import { serviceFields } from "../model/service";
-import { survivalFields } from "../model/survival";
 import { volumeFields } from "../model/volume/volume";
-import { schemaOf } from "./from-definition";
 
 /** A `system` is a service whose members replicate a volume. A `framework` is an outside one. */
 export interface Thing {
@@ -84,13 +81,6 @@ export interface SurvivalSetting {
   readonly servers?: number | undefined;
 }
 
-export const survivalSchema = schemaOf(survivalFields);
-
-export const whatIfSchema = z.strictObject({
-  /** Names, separated by commas. */
-  nodes: z.string().min(1).max(4096).optional(),
-});
-
 function picked<F extends Record<string, Field>, const K extends keyof F>(fields: F, names: K[]) {
   return Object.fromEntries(names.map((name) => [name, fields[name]])) as Pick<F, K>;
 }
@@ -133,5 +123,4 @@ export const plannedChangesFields = {
   voters: names,
 } as const;
 
-export const plannedChangesSchema = schemaOf(plannedChangesFields);
 export type PlannedChangesInput = InputOf<typeof plannedChangesFields>;

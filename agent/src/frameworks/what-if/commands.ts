@@ -4,14 +4,16 @@ import { api } from "../../contract/routes";
 import {
   type Effect,
   plannedChangesFields,
-  plannedChangesSchema,
   type PromiseView,
-  survivalSchema,
   type SurvivalSetting,
   type Thing,
-  whatIfSchema,
   type WhatIfView,
 } from "../../contract/what-if";
+import {
+  plannedChangesSchema,
+  survivalSchema,
+  whatIfSchema,
+} from "../../contract/what-if-requests";
 import { roleOfKind } from "../../model/access/declared";
 import { readStored } from "../../model/definition/read";
 import { everyRole } from "../../model/principal";
