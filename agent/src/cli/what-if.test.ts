@@ -35,3 +35,10 @@ If n3 and n4 die, the cluster survives.
 Everything stays up untouched.
 `);
 });
+
+it("says so if the cluster survives only with a person's help", () => {
+  const scenarios = [{ nodes: ["n2"], effects: effects.slice(0, 3) }];
+  expect(showWhatIf({ things: [], away: [], scenarios })).toMatch(
+    /^If n2 dies, the cluster survives once you have run the command below\./,
+  );
+});

@@ -29,8 +29,7 @@ function showScenario(scenario: Scenario, { things }: WhatIfView): string {
   const effects = scenario.effects.toSorted(
     (a, b) => worstFirst.indexOf(a.outcome) - worstFirst.indexOf(b.outcome),
   );
-  const verdict = breakersOf(scenario).length > 0 ? "does NOT survive" : "survives";
-  const head = `If ${nodes.join(" and ")} ${nodes.length > 1 ? "die" : "dies"}, the cluster ${verdict}.\n`;
+  const head = `If ${nodes.join(" and ")} ${nodes.length > 1 ? "die" : "dies"}, the cluster ${verdictOn(scenario)}.\n`;
   const rows = effects.map((one) => [
     one.kind === "cluster" ? one.name : thingKey(one),
     outcomeWords[one.outcome] + (one.isExcused ? " (excused)" : ""),
@@ -44,6 +43,12 @@ function showScenario(scenario: Scenario, { things }: WhatIfView): string {
     others > 0 ? `${rows.length > 0 ? "All else stays" : "Everything stays"} up untouched.\n` : "",
     ...new Set(effects.flatMap(adviceOf)),
   ].join("");
+}
+
+function verdictOn(scenario: Scenario): string {
+  if (breakersOf(scenario).length > 0) return "does NOT survive";
+  const waits = scenario.effects.some(({ recovery, isExcused }) => recovery && !isExcused);
+  return waits ? "survives once you have run the command below" : "survives";
 }
 
 /** A thing to which an outage is only passed on has the advice of its cause. */

@@ -12,6 +12,8 @@ interface Case extends Fate {
   /** Whether a ready instance runs on. */
   readonly serves: boolean;
   readonly newNode: Amounts;
+  /** The dead nodes that have its instances or its data. */
+  readonly deadNodes: readonly string[];
 }
 
 /** A new node must also hold the services that run on every node. */
@@ -29,7 +31,13 @@ export function newNodeFor({ survey }: Death, fates: readonly Fate[]): Amounts {
 export function effectOnService(fate: Fate, death: Death, newNode: Amounts): Effect {
   const { spec, staying, moved, lost } = fate;
   const thing = death.survey.thingOf(spec);
-  const one = { ...fate, thing, newNode, serves: staying.some(isReady) };
+  const homes = (spec.volumes ?? []).flatMap(
+    ({ volume }) => death.survey.snapshot.volumes.get(volume)?.states[0]?.copy ?? [],
+  );
+  const deadNodes = [...lost, ...homes]
+    .map(({ node }) => node)
+    .filter((one) => death.dead.has(one));
+  const one = { ...fate, thing, newNode, deadNodes, serves: staying.some(isReady) };
   const verdict = death.hasMaster ? verdictOf(one) : withoutMaster(one);
   const missing = spec.everywhere ? 0 : Math.max(0, leastOf(spec) - staying.length - moved.length);
   return {
@@ -51,12 +59,11 @@ function withoutMaster({ spec, serves, lost }: Case): Verdict {
 }
 
 function verdictOf(one: Case): Verdict {
-  const { spec, lost, movedLater } = one;
+  const { spec, lost, movedLater, deadNodes } = one;
   if (one.refused) return ofUnplaced(one, one.refused);
   if (lost.some((instance) => isResident(spec, instance))) return ofDockerVolume(one);
-  const deadNodes = lost.map(({ node }) => node);
   if (movedLater.length > 0 && !one.serves) {
-    const reason = `it starts on ${nodeWords(movedLater)} when ${nodeWords(deadNodes) || "its node"} is known to be off`;
+    const reason = `it starts on ${nodeWords(movedLater)} when ${nodeWords(deadNodes)} is known to be off`;
     return untilForgotten(deadNodes, reason);
   }
   if (one.waiting > 0) return ofMembers(one);

@@ -241,3 +241,32 @@ it("shows a principal neither another's thing nor the advice that names it", () 
   ]);
   expect(JSON.stringify(seen)).not.toContain("prod-");
 });
+
+describe("the master", () => {
+  it.each([
+    ["unavailable", { away: ["n3"] }],
+    ["forgotten", { nodes: ["n1", "n2"] }],
+  ])("is down after one death if another voter is %s", (_, more) => {
+    expect(effectOf(snapshotOf([]), "master")?.outcome).toBe("pauses");
+    expect(effectOf(snapshotOf([], more), "master")?.outcome).toBe("down");
+  });
+
+  it("asks for a forgotten voter, and not for more voters", () => {
+    const { mend } = effectOf(snapshotOf([], { nodes: ["n1", "n2"] }), "master") ?? {};
+    expect(mend).toContain("start the forgotten voter n3 again");
+  });
+});
+
+it("names the node to forget for a service that has no instance at present", () => {
+  const copy = { id: "a", node: "n2", sizeMiB: 1, snapshots: [] };
+  const states = [{ epoch: 1, copy }];
+  const volume = readStored(recordFields, { name: "data", uid: "u", sizeMiB: 1, states });
+  const snapshot = snapshotOf(
+    [[serviceSpec("db", { volumes: [{ volume: "data", target: "/d" }] })]],
+    {
+      volumes: new Map([["data", volume]]),
+      standbys: new Map([["data", { everyMs: 1, copy: { id: "b", node: "n3", atMs: 1_000_000 } }]]),
+    },
+  );
+  expect(effectOf(snapshot, "db")).toMatchObject({ outcome: "down", recovery: "covey forget n2" });
+});

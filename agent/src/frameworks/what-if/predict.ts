@@ -34,7 +34,7 @@ export function* ownEffects(
   dying: readonly string[],
 ): Steps<Effect[]> {
   const { away, voters } = survey.snapshot;
-  const dead = new Set([...dying, ...away]);
+  const dead = new Set([...dying, ...away, ...forgottenVoters(survey.snapshot)]);
   const hasMaster = voters.filter((one) => !dead.has(one)).length >= majorityOf(voters);
   const death = { survey, dead, hasMaster, takenOver: afterTakeovers(survey, dead) };
   const { trials, fates } = yield* replaceInstances(death);
@@ -54,18 +54,30 @@ export function* ownEffects(
   );
 }
 
+/** A forgotten voter is no node any more, but the majority is still counted with it. */
+function forgottenVoters({ voters, nodes }: Snapshot): string[] {
+  return voters.filter((one) => !nodes.includes(one));
+}
+
+function mendOfMajority(snapshot: Snapshot, lost: number): string | undefined {
+  const forgotten = forgottenVoters(snapshot);
+  if (forgotten.length > 0)
+    return `start the forgotten voter ${nodeWords(forgotten)} again, or replace it by a new node in the program`;
+  const needed = 2 * lost + 1;
+  return needed <= 7 ? `set 'voters: ${needed}' on the cluster` : undefined;
+}
+
 /** Consul has a server on each voter, so both lose their majority together. */
 function effectsOnMaster({ survey, dead, hasMaster }: Death): Effect[] {
   const { voters, master } = survey.snapshot;
   const lost = voters.filter((one) => dead.has(one));
   if (!hasMaster) {
-    const needed = 2 * lost.length + 1;
     return [
       {
         ...theMaster,
         outcome: "down",
         reason: `${lost.length} of ${voters.length} voters ${lost.length === 1 ? "is" : "are"} lost, so there is no master and no Consul: running tasks go on, but nothing starts or changes`,
-        ...(needed <= 7 && { mend: `set 'voters: ${needed}' on the cluster` }),
+        mend: mendOfMajority(survey.snapshot, lost.length),
         ...(lost.length < voters.length && { recovery: "covey recover" }),
         breaksPromise: true,
       },
