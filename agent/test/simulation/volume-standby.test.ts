@@ -355,12 +355,26 @@ describe("a takeover", () => {
     expect(cluster.member("data").takeover).toMatchObject({ from: home });
     world.powerOn(home);
     await once("the advice", () => problems().length === 2);
-    await once("the folder", () => problems()[0]?.message.includes(`/volumes/${source}/image`));
+    expect(problems()[0]?.message).toContain(`/volumes/${source}/image`);
     expect([problems()[0]?.cause, diskOf(home).data.get(source)]).toEqual(["newer-data", before]);
     await cluster.settled();
     cluster.rules.restores.dismissed.add(source);
     await cluster.act("data", { action: "delete-copy", id: source });
     expect(problems().map(({ name }) => name)).toEqual(["log"]);
+  });
+
+  it("is undone for all volumes of a service by the advice for one", async () => {
+    await protect({}, ["data", "log"]);
+    await kill(home);
+    await forget(home);
+    await once("the service", runsOn(second), 30_000);
+    world.powerOn(home);
+    await once("the advice", () => problems().length === 2);
+    cluster.rules.givenUp.add("data").add("log");
+    const advice = problems()[0]?.message.matchAll(/volumes restore (\w+) --copy (\w+)/g) ?? [];
+    for (const [, name = "", id = ""] of advice)
+      await cluster.act(name, { action: "restore-copy", id });
+    await once("the service on its former node", runsOn(home));
   });
 
   it("begins a new turn of the backups, and they come from the new node", async () => {

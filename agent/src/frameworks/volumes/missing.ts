@@ -40,7 +40,6 @@ async function inspected<C extends Copy>(pass: Pass, copy: C): Promise<C> {
     tolerate(pass.registry.host, "looking for a copy"),
   );
   if (!found) return copy;
-  (pass.memory.roots ??= new Map()).set(copy.node, found.root);
   const exists = found.copies.some(({ id, mark }) => id === copy.id && mark === copy.mark);
   const cause = found.hidden?.includes(copy.id) === false ? "erased" : "hidden";
   const missing = exists ? undefined : cause;

@@ -22,8 +22,6 @@ export interface Memory {
   isClosed?: boolean;
   /** When the nodes were last asked for its old copies, monotonic. */
   inspectedMs?: number;
-  /** By node with an old copy: the folder of its copies. */
-  roots?: Map<string, string | undefined>;
   /** Its task has the name in DNS that its service calls `last`, as its node has said. */
   leads?: boolean | undefined;
   /** The master has asked the node whether this member leads, and waits for the answer. */

@@ -63,6 +63,8 @@ interface RunningImport {
 export class Registry {
   /** The last one of each volume. */
   readonly imports = new Map<string, RunningImport>();
+  /** By node: the folder of its copies. */
+  readonly roots = new Map<string, string | undefined>();
   /** By the id of a standby copy. */
   readonly standbys = new Map<string, StandbyFacts>();
   /** By volume: why no node keeps a standby copy. */

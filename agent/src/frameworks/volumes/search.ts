@@ -31,8 +31,9 @@ export async function findOn(
   // A node does not answer a master that it does not know yet. Clients then ask again.
   const answer = await registry.order(node, order, "recovering");
   const { copies = [], adoptable = false, hidden, root } = answer.kind === "found" ? answer : {};
+  registry.roots.set(node, root);
   const names = [name, ...(formerNames ?? [])];
-  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable, hidden, root };
+  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable, hidden };
 }
 
 /** Asks all attached nodes. The copy with the highest epoch comes first. */

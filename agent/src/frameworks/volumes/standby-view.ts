@@ -1,9 +1,8 @@
 import { formatTime, type StandbyView, type VolumeMemberView } from "../../contract/index";
 import type { Member, Volume } from "../../model/volume/record";
-import type { Memory } from "./pass";
 import type { Registry } from "./registry";
 import { intervalOf, type StandbyFacts } from "./standby-facts";
-import { exemptionOf } from "./standby-plan";
+import { exemptionOf, firstOf, groupsOf } from "./standby-plan";
 import { readyStandby } from "./takeover";
 
 /** A copy is old when it has missed this many rounds, and a minute more. */
@@ -56,19 +55,30 @@ export function viewTakeover(
   registry: Registry,
   { name }: Volume,
   { takeover, old }: Member,
-  memory: Memory | undefined,
 ): VolumeMemberView["takeover"] {
   if (!takeover) return undefined;
   const { atMs, stateMs, node: from, copy: id } = takeover;
   const kept = old.find((one) => one.id === id && one.sealed && !one.discard && !one.missing);
   if (!kept || !registry.master.isAttached(from)) return { atMs, stateMs, from };
-  const folder = `${memory?.roots?.get(from) ?? "DATA_DIR.volumes"}/${id}`;
+  const folder = `${registry.roots.get(from) ?? "DATA_DIR.volumes"}/${id}`;
   const place =
     kept.adopted === undefined
       ? kept.form === "image"
         ? `in /mnt/data after 'mount -o ro ${folder}/image /mnt'`
         : `in ${folder}/data`
       : `in the Docker volume '${kept.adopted}'`;
-  const newerData = `node ${from} keeps the writes after ${formatTime(stateMs)} in an old copy: read them there ${place}, go back to them by 'covey volumes restore ${name} --copy ${id}', or delete them by 'covey volumes rm ${name} --copy ${id}'`;
+  const newerData = `node ${from} keeps the writes after ${formatTime(stateMs)} in an old copy: read them there ${place}, go back to them by '${wayBack(registry, name, from)}', or delete them by 'covey volumes rm ${name} --copy ${id}'`;
   return { atMs, stateMs, from, newerData };
+}
+
+/** A service starts only where all its volumes are, so they go back together. */
+function wayBack(registry: Registry, name: string, from: string): string {
+  const group = groupsOf(registry).find((all) => all.some((one) => one.name === name));
+  const commands = (group ?? [registry.volumes.get(name) ?? []].flat()).flatMap((volume) => {
+    const { takeover } = firstOf(volume);
+    return takeover?.node === from
+      ? `covey volumes restore ${volume.name} --copy ${takeover.copy}`
+      : [];
+  });
+  return commands.join(" && ");
 }

@@ -93,7 +93,7 @@ function viewMember(seen: Seen): VolumeMemberView {
     staging: isStaging(seen.member) || undefined,
     oldCopies: oldCopiesOf(seen.member),
     standby: viewStandby(seen.registry, seen.volume, seen.number),
-    takeover: viewTakeover(seen.registry, seen.volume, seen.member, seen.memory),
+    takeover: viewTakeover(seen.registry, seen.volume, seen.member),
   };
 }
 
