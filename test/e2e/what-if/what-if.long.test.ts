@@ -115,6 +115,16 @@ async function compareLosses({ askedMs, effectOn }: Death): Promise<void> {
   }
 }
 
+/** The returned node keeps the lost writes aside, until a person does what the problem says. */
+async function dropNewerData(volume: string): Promise<void> {
+  const { message } = await waitFor("the returned node's data", settles, async () =>
+    (await reader.covey.json("problems")).find(
+      ({ name, cause }) => name === volume && cause === "newer-data",
+    ),
+  );
+  await reader.type(`npx ${/covey volumes rm [^']+/.exec(message)?.[0]}`);
+}
+
 it.each([0, 1, 2])("the death of server %i costs what was predicted", async (index) => {
   const [victim, door] = [reader.servers[index]!, reader.servers[(index + 1) % 3]!];
   await isWhole();
@@ -138,6 +148,7 @@ it.each([0, 1, 2])("the death of server %i costs what was predicted", async (ind
   await compareLosses(death);
   await reader.type("npx covey exec gitea git -C /data/data/gitea-repositories/ann/work.git fsck");
   await reader.lab.boot(victim.name);
+  for (const { app } of waiting) await dropNewerData(app.volume);
 });
 
 it("has taken over both volumes, and is whole again", async () => {
