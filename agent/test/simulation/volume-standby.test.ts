@@ -375,6 +375,7 @@ describe("a takeover", () => {
     for (const [, name = "", id = ""] of advice)
       await cluster.act(name, { action: "restore-copy", id });
     await once("the service on its former node", runsOn(home));
+    expect(["data", "log"].map((name) => cluster.member(name).node)).toEqual([home, home]);
   });
 
   it("begins a new turn of the backups, and they come from the new node", async () => {
