@@ -198,6 +198,17 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
     expect([await copied(), pauses]).toEqual([before, 1]);
   });
 
+  it("pauses no task if a listing alone takes longer than a pause may", async () => {
+    shell("echo old >f");
+    const [listed, now] = [join(root, "listed"), performance.now.bind(performance)];
+    standIn("find", `touch ${listed}; PATH="${usualPath}" exec find "$@"`);
+    const clock = jest.spyOn(performance, "now");
+    clock.mockImplementation(() => now() + (fs.existsSync(listed) ? 11_000 : 0));
+    const { failure } = await update().finally(() => clock.mockRestore());
+    expect([failure, pauses]).toEqual([expect.stringContaining("listing its files takes over"), 0]);
+    await expectFollows();
+  });
+
   it.each([
     ["find", 'PATH="$USUAL" find "$@"; echo Input/output error >&2; exit 1', "Input/output error"],
     [

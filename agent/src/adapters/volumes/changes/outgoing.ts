@@ -11,7 +11,7 @@ import scripts from "./generated.json";
 
 /** A round is given up if it would pause tasks for longer. */
 const pauseMaxMs = 10_000;
-/** An ordinary disk does not copy more in that time, so no task is paused for the attempt. */
+/** An ordinary disk does not copy more in that time. */
 const changingMaxKiB = 2 * 1024 * 1024;
 const wayOut = "move the volume to btrfs, or give it 'standby: false'";
 const roundRule = /^[0-9a-f]{16}$/;
@@ -52,22 +52,32 @@ export async function scan(source: Source, round: string, base?: string): Promis
   const work = workOf(folder, round);
   if (!(await succeeds(stat(work)))) await begin(folder, round, base);
   const since = String(Math.floor((Date.now() - settlesMs) / 1000));
-  const said = await script("scan", [work, data, since, String(performance.now())]);
+  const beganMs = performance.now();
+  const said = await script("scan", [work, data, since, String(beganMs)]);
   const [, times = "", ...amounts] = said.split("\n");
   const [amount, changed, changing] = amounts.map(amountIn);
   await writeFile(join(work, "since"), since);
   if (!amount) return { changedKiB: 0, scanMs: millisecondsIn(times) };
   const { kiB: changingKiB = 0 } = changing ?? {};
   const isPaused = !forms[source.form].snapshot;
-  if (isPaused && changingKiB > changingMaxKiB)
-    throw new Error(
-      `files of ${Math.ceil(changingKiB / 1024)} MiB keep changing, which is too much to copy while tasks are paused: ${wayOut}`,
-    );
+  if (isPaused) refuseLongPause(changingKiB, performance.now() - beganMs);
   await needRoom(folder, Math.ceil(changingKiB / 1024));
   // Only the first write through a memory map after a flush changes the file's time.
   await flush(data);
   const changedKiB = changed?.kiB ?? 0;
   return { amount, changedKiB, ...(isPaused && { changingKiB }), scanMs: millisecondsIn(times) };
+}
+
+/** The pause lists the files again, and copies those that keep changing. No task is paused for a vain attempt. */
+function refuseLongPause(changingKiB: number, listedMs: number): void {
+  if (listedMs > pauseMaxMs)
+    throw new Error(
+      `listing its files takes over ${pauseMaxMs / 1000} s, which is too long to do while tasks are paused: ${wayOut}`,
+    );
+  if (changingKiB > changingMaxKiB)
+    throw new Error(
+      `files of ${Math.ceil(changingKiB / 1024)} MiB keep changing, which is too much to copy while tasks are paused: ${wayOut}`,
+    );
 }
 
 /** Removes the remains of other rounds. Without the base's listing, all files count as changed. */
