@@ -148,7 +148,7 @@ interface TakeoverView {
   readonly stateMs: number;
   /** The node that had the volume before. */
   readonly from: string;
-  /** That node is back with those writes: one sentence that says how to read them. */
+  /** The former node is back with the lost writes: one sentence that says how to read them. */
   readonly newerData?: string | undefined;
 }
 

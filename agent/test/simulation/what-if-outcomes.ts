@@ -78,7 +78,7 @@ function isLate({ spec, effect }: Predicted): boolean {
   return effect.outcome === "does-not-fit" && Boolean(spec.volumes ?? spec.exclusive);
 }
 
-/** What really became of a service. */
+/** The real fate of a service. */
 interface Truth {
   readonly outcome: "stays-up" | "pauses" | "down";
   readonly missing: number;

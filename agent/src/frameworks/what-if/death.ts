@@ -26,7 +26,7 @@ export function nodeWords(nodes: Iterable<string>): string {
 
 /**
  * The verdict for all that waits only for the word that its node is off, because two writers must never
- * exist. Today a person gives that word. Such a thing keeps the promise.
+ * exist. A person gives that word. Such a thing keeps the promise.
  */
 export function untilForgotten(nodes: Iterable<string>, reason: string): Verdict {
   return { outcome: "down", reason, recovery: forgetCommand(nodes) };

@@ -93,7 +93,7 @@ const standbyFields = {
   of: text({}),
   /** It holds a state of that copy. Only its node knows which. */
   complete: maybe,
-  /** That copy has lost most of its data, so this one keeps its state. */
+  /** The followed copy has lost most of its data, so this one keeps its state. */
   held: maybe,
 } as const;
 

@@ -24,7 +24,7 @@ export class StandbyCopies {
   private readonly turns = new Turns();
   private readonly deciding = new Semaphore(1);
   private readonly rounds = new Map<AbortController, readonly string[]>();
-  /** Of each copy's last round in this process. */
+  /** The outcome of each copy's last round in this process. */
   private readonly outcomes = new Map<string, RoundOutcome>();
 
   constructor(
