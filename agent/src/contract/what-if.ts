@@ -56,7 +56,7 @@ export interface Scenario {
 
 /** `GET /v1/what-if` (master). */
 export interface WhatIfView {
-  /** All that was judged. */
+  /** The prediction has judged these things. */
   readonly things: readonly Thing[];
   /** The nodes that are unavailable already. Each scenario includes their loss. */
   readonly away: readonly string[];
