@@ -13,9 +13,12 @@ import { place, project, setResources } from "./node";
 /** Each look starts `covey`, which takes the processor from the jobs. */
 const looks = { deadlineMs: 120_000, everyMs: 1000 };
 
-/** A reader who comes only when the log is full is rightly warned, so the flood waits for the reader. */
+/** The flood waits for the reader, so that the log rotates while it is followed. */
 const loud =
   'seq 2; until [ -e /dev/shm/go ]; do sleep 0.1; done; seq 3 20000 | sed "s/$/ $(printf %0990d 0)/"';
+
+/** It rotates twice, and does not fill. The stream of stderr may open late, and would warn of a full log. */
+const roomyLog = { max_size_mib: 10, max_files: 4 };
 
 function job(name: string, command: string, more: Record<string, unknown> = {}): unknown {
   const node = { depends_on: ["covey_node.n1"] };
@@ -33,7 +36,7 @@ function write(migration = "echo tables are ready", shop: Record<string, unknown
         after: ["${covey_job.ingest.name}", "${covey_job.clean.name}"],
       }),
       huge: job("huge", "true", { memory_mib: 1_000_000, start_within_ms: 1000 }),
-      loud: job("loud", loud, { keep: { output_kib: 0 } }),
+      loud: job("loud", loud, { keep: { output_kib: 0 }, logs: roomyLog }),
       asked: job("asked", 'echo "asked for $*"; exit 7', { retries: 0 }),
       migrate: job("migrate", migration),
     },

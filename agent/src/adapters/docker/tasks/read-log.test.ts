@@ -129,3 +129,8 @@ it("a full log says on stderr that its beginning may be missing", async () => {
   expect(await read(log, { follow: false, tail: 4 })).toEqual(["1", "2", "3", "4"]);
   expect(await read(log, { follow: false, stream: "stdout" })).not.toContainEqual(warning);
 });
+
+it.each(seeds)("a log that fills while it is followed raises no doubt (%s)", async (seed) => {
+  const log = Object.assign(new RotatingLog(new SeededRandom(seed), Infinity), { fullBytes: 720 });
+  expect(await read(log, {})).toEqual(log.written.map(textOf));
+});
