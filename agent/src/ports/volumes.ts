@@ -61,7 +61,7 @@ export interface StandbyDriver {
   isCramped(): Promise<boolean>;
   /** Finds the changes since the round's last scan, or since the round `base`, while tasks write. */
   scan(copy: LocalCopy, round: string, base: string | undefined): Promise<Changes>;
-  /** Sets the remaining changes aside, of all copies at one moment. `still` is as for a snapshot. */
+  /** Sets the remaining changes aside, of all copies at one moment. `still` is as for a snapshot, and runs only if there are any. */
   cut(
     copies: readonly LocalCopy[],
     round: string,
@@ -78,6 +78,8 @@ export interface StandbyDriver {
       readonly round: string;
       readonly isCut: boolean;
       readonly isFirst: boolean;
+      /** As the source's step has said. */
+      readonly isSent: boolean;
       readonly kiB: number;
       readonly signal: AbortSignal;
     },

@@ -87,6 +87,12 @@ async function settle(): Promise<void> {
   });
 }
 
+/** Waits until no file counts as being written. */
+function age(): Promise<unknown> {
+  const sinceMs = Date.now();
+  return waitFor("the changes to age", () => Date.now() - sinceMs > 3000);
+}
+
 /** Puts a shell script before the node's program of that name. */
 function standIn(program: string, script: string): void {
   fs.mkdirSync(join(root, program), { recursive: true });
@@ -124,14 +130,35 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
       shell(
         `mv a moved; rm gone; chmod 750 .; printf new >same; touch -d @1000 same; echo 5 >>holes`,
       );
-      await waitFor(
-        "the changes to age",
-        () => Date.now() - fs.statSync(join(data, "holes")).ctimeMs > 3000,
-      );
+      await age();
       await expectFollows();
       expect(fs.statSync(kept, { bigint: true }).ctimeNs).toBe(before);
       expect(fs.statSync(join(await dataOf(standby), "holes")).blocks).toBeLessThan(100);
     });
+  });
+
+  it("pauses no task while nothing changes during a round", async () => {
+    for (const change of ["mkdir a; echo 1 >a/f; echo 2 >g", "rm g; chmod 750 .", "mv a b"]) {
+      shell(change);
+      await age();
+      await expectFollows();
+    }
+    expect(pauses).toBe(0);
+  });
+
+  it.each([
+    ["a write that keeps size and time", "echo 3 >a/f; touch -d @1000 a/f"],
+    ["a removal", "rm a/f"],
+    ["a rename", "mv a b"],
+    ["a new mode of the root", "chmod 750 ."],
+  ])("pauses for %s after the files were sent", async (_, change) => {
+    shell("mkdir a; echo 1 >a/f; touch -d @1000 a/f; echo 2 >g");
+    await age();
+    const { standby: driver } = first.driver;
+    const cut = driver.cut.bind(driver);
+    jest.spyOn(driver, "cut").mockImplementationOnce((...all) => (shell(change), cut(...all)));
+    await expectFollows();
+    expect(pauses).toBe(1);
   });
 
   it("follows writes through a memory map, which keep the file's times", async () => {
@@ -140,8 +167,7 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
     const write = (text: string) => once((writer.stdin.write(`${text}\n`), writer.stdout), "data");
     try {
       await write("1");
-      const { ctimeMs } = fs.statSync(join(data, "map"));
-      await waitFor("the write to age", () => Date.now() - ctimeMs > 3000);
+      await age();
       for (const text of ["2", "3", "4"]) {
         await write(text);
         await expectFollows();
@@ -198,15 +224,27 @@ describeWith("rsync", rsyncProbe, "a standby copy", () => {
     expect([await copied(), pauses]).toEqual([before, 1]);
   });
 
-  it("pauses no task if a listing alone takes longer than a pause may", async () => {
+  it("waits for a quiet moment if a listing alone takes longer than a pause may", async () => {
     shell("echo old >f");
     const [listed, now] = [join(root, "listed"), performance.now.bind(performance)];
-    standIn("find", `touch ${listed}; PATH="${usualPath}" exec find "$@"`);
+    standIn("find", `echo >>${listed}; PATH="${usualPath}" exec find "$@"`);
     const clock = jest.spyOn(performance, "now");
-    clock.mockImplementation(() => now() + (fs.existsSync(listed) ? 11_000 : 0));
-    const { failure } = await update().finally(() => clock.mockRestore());
-    expect([failure, pauses]).toEqual([expect.stringContaining("listing its files takes over"), 0]);
-    await expectFollows();
+    const listings = () => (fs.existsSync(listed) ? fs.statSync(listed).size : 0);
+    clock.mockImplementation(() => now() + 11_000 * listings());
+    const refused = expect.stringContaining("listing its files takes over") as string;
+    try {
+      expect((await update()).failure).toEqual(refused);
+      await age();
+      const { standby: driver } = first.driver;
+      const cut = driver.cut.bind(driver);
+      jest.spyOn(driver, "cut").mockImplementationOnce((...all) => (shell(": >g"), cut(...all)));
+      expect((await update()).failure).toEqual(refused);
+      await age();
+      await expectFollows();
+    } finally {
+      clock.mockRestore();
+    }
+    expect(pauses).toBe(0);
   });
 
   it.each([

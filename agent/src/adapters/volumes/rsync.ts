@@ -72,12 +72,12 @@ export async function receive(target: Target, pass: keyof typeof passes): Promis
  * Adds the listed files to the folder, or all that `send` has. Blocks that a file of the same name in
  * `basis` has too are not sent. A running task may remove a listed file meanwhile.
  */
-export function receiveChanges(
+export async function receiveChanges(
   target: Target,
   { list, basis }: Record<"list" | "basis", string | undefined>,
 ): Promise<void> {
   const options = [
-    ...(list === undefined ? [] : ["--from0", `--files-from=${list}`]),
+    ...(list === undefined ? [] : await only(list)),
     ...(basis === undefined ? [] : [`--copy-dest=${basis}`]),
   ];
   // Otherwise rsync 3.2.5 and later hold each file against the whole list, which takes hours.
@@ -120,15 +120,18 @@ async function receiveBy(
     .finally(() => peer.destroy());
 }
 
-/** Copies the listed entries with the folders above them. With an empty list, that is the root alone. */
+/** The options for the listed entries and the folders above them. With an empty list, that is the root alone. */
+async function only(list: string): Promise<string[]> {
+  return (await stat(list)).size > 0 ? ["--from0", `--files-from=${list}`] : ["--exclude=*"];
+}
+
 export async function copyListed(
   from: string,
   to: string,
   list: string,
   signal?: AbortSignal,
 ): Promise<void> {
-  const which = (await stat(list)).size > 0 ? ["--from0", `--files-from=${list}`] : ["--exclude=*"];
-  await run([...rsyncKnown, ...which, `${from}/`, to], {
+  await run([...rsyncKnown, ...(await only(list)), `${from}/`, to], {
     deadlineMs: longMs,
     ...(signal && { signal }),
   });

@@ -1,6 +1,6 @@
 /**
  * A standby copy follows its source in rounds. In a round, the standby's node fetches the files that
- * have changed, and the source's node pauses the writers while it sets the last changes aside.
+ * have changed. If more change meanwhile, the source's node pauses the writers and sets those aside.
  */
 import type { StoredOf } from "../definition/field";
 import { flag, object, text } from "../definition/field";
@@ -90,6 +90,8 @@ export interface Changes {
   /** After a scan: the size of the files that are still being written. The pause must copy them. */
   readonly changingKiB?: number;
   readonly scanMs?: number;
+  /** After a cut: nothing has changed since the last scan, so no file is left to fetch. */
+  readonly isSent?: boolean;
 }
 
 export interface RoundAnswer extends Readonly<Pick<RoundOutcome, "pauseMs" | "failure">> {

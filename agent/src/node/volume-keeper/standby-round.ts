@@ -71,7 +71,8 @@ export class Round {
   private async receive({ changes }: RoundAnswer, isCut: boolean): Promise<void> {
     const { id: round, signal } = this;
     for (const [index, { copy, source, state }] of this.followers.entries()) {
-      const step = { round, isCut, isFirst: !state, kiB: changes[index]?.changedKiB ?? 0, signal };
+      const { changedKiB: kiB = 0, isSent = false } = changes[index] ?? {};
+      const step = { round, isCut, isFirst: !state, isSent, kiB, signal };
       await this.world.driver.standby.fetch(copy, source, step);
     }
   }

@@ -52,6 +52,7 @@ export async function prepare({ folder, data }: Standby, isFirst: boolean): Prom
 interface Step {
   readonly isCut: boolean;
   readonly isFirst: boolean;
+  readonly isSent: boolean;
   readonly signal: AbortSignal;
   dial(question?: Question): Duplex;
 }
@@ -68,8 +69,7 @@ export async function fetchChanges({ folder, data }: Standby, step: Step): Promi
   });
   await removeListed(target.folder, join(incoming, "removed"));
   const list = isCut ? undefined : join(incoming, "changed");
-  if (list === undefined || (await stat(list)).size > 0)
-    await receiveChanges(target, { list, basis: isFirst ? undefined : data });
+  if (!step.isSent) await receiveChanges(target, { list, basis: isFirst ? undefined : data });
   if (!isCut) return;
   const lacking = await script("verify", [incoming, target.folder], signal);
   if (lacking !== "")

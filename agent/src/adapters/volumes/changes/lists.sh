@@ -3,6 +3,8 @@
 # zero byte. Each step writes a file, because a pipe would hide a failure such as a full disk.
 set -eu
 export TMPDIR="$PWD"
+# Without a zone, find looks at /etc/localtime for each file, and takes three times as long.
+export TZ=UTC0
 
 # list FOLDER SINCE MARK. An entry that has changed after SINCE may change again and keep its time. It gets
 # the MARK, so that its line differs from that of any other listing.

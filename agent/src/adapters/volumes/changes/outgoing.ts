@@ -60,7 +60,7 @@ export async function scan(source: Source, round: string, base?: string): Promis
   if (!amount) return { changedKiB: 0, scanMs: millisecondsIn(times) };
   const { kiB: changingKiB = 0 } = changing ?? {};
   const isPaused = !forms[source.form].snapshot;
-  if (isPaused) refuseLongPause(changingKiB, performance.now() - beganMs);
+  if (isPaused && changing?.files) refuseLongPause(performance.now() - beganMs, changingKiB);
   await needRoom(folder, Math.ceil(changingKiB / 1024));
   // Only the first write through a memory map after a flush changes the file's time.
   await flush(data);
@@ -69,7 +69,7 @@ export async function scan(source: Source, round: string, base?: string): Promis
 }
 
 /** The pause lists the files again, and copies those that keep changing. No task is paused for a vain attempt. */
-function refuseLongPause(changingKiB: number, listedMs: number): void {
+function refuseLongPause(listedMs: number, changingKiB = 0): void {
   if (listedMs > pauseMaxMs)
     throw new Error(
       `listing its files takes over ${pauseMaxMs / 1000} s, which is too long to do while tasks are paused: ${wayOut}`,
@@ -93,30 +93,48 @@ async function begin(folder: string, round: string, base: string | undefined): P
   await link(join(work, "base"), join(work, "last"));
 }
 
+type Still = (work: () => Promise<void>) => Promise<void>;
+
 /** Sets aside what has changed since the last scan, in all sources at one moment. */
 export async function cut(
   sources: readonly Source[],
   round: string,
-  still: (work: () => Promise<void>) => Promise<void>,
+  still: Still,
 ): Promise<Changes[]> {
-  const freeze = async (): Promise<void> => {
+  const beganMs = performance.now();
+  const isSent = (await Promise.all(sources.map((one) => rests(one, round)))).every(Boolean);
+  if (!isSent) {
+    if (sources.some(({ form }) => !forms[form].snapshot))
+      refuseLongPause(performance.now() - beganMs);
+    await freeze(sources, round, still);
+  }
+  const changes: Changes[] = [];
+  for (const { folder } of sources) {
+    const said = await script("finish", [workOf(folder, round), listingOf(folder, round)]);
+    const [amount, changed] = said.split("\n").map(amountIn);
+    changes.push({ amount, changedKiB: changed?.kiB ?? 0, isSent });
+  }
+  return changes;
+}
+
+/** A listing that fails proves nothing. The one in the pause then reports the cause. */
+async function rests({ folder, data }: Source, round: string): Promise<boolean> {
+  const work = workOf(folder, round);
+  return succeeds(script("rests", [work, data, await sinceOf(work), "rests"]));
+}
+
+async function freeze(sources: readonly Source[], round: string, still: Still): Promise<void> {
+  const all = async (): Promise<void> => {
     const signal = AbortSignal.timeout(pauseMaxMs);
     const ends = await Promise.allSettled(sources.map((one) => frozen(one, round, signal)));
     if (signal.aborted)
       throw new Error(`an update would pause its tasks for over ${pauseMaxMs / 1000} s: ${wayOut}`);
     for (const end of ends) if (end.status === "rejected") throw end.reason;
   };
-  const isAtomic = sources.length === 1 && sources.every(({ form }) => "snapshot" in forms[form]);
-  await (isAtomic ? freeze() : still(freeze));
-  const changes: Changes[] = [];
-  for (const { folder, form } of sources) {
-    const work = workOf(folder, round);
-    if (forms[form].snapshot) await setAside(work, join(work, "snapshot"));
-    const said = await script("finish", [work, listingOf(folder, round)]);
-    const [amount, changed] = said.split("\n").map(amountIn);
-    changes.push({ amount, changedKiB: changed?.kiB ?? 0 });
-  }
-  return changes;
+  const snapshots = sources.filter(({ form }) => forms[form].snapshot);
+  await (sources.length === 1 && snapshots.length === 1 ? all() : still(all));
+  for (const work of snapshots.map(({ folder }) => workOf(folder, round)))
+    await setAside(work, join(work, "snapshot"));
 }
 
 async function frozen({ folder, data, form }: Source, round: string, signal: AbortSignal) {
@@ -125,9 +143,12 @@ async function frozen({ folder, data, form }: Source, round: string, signal: Abo
 }
 
 async function setAside(work: string, data: string, signal?: AbortSignal): Promise<void> {
-  const since = await readFile(join(work, "since"), "utf8");
-  await script("cut", [work, data, since, "cut"], signal);
+  await script("cut", [work, data, await sinceOf(work), "cut"], signal);
   await copyListed(data, join(work, "files"), join(work, "changed"), signal);
+}
+
+function sinceOf(work: string): Promise<string> {
+  return readFile(join(work, "since"), "utf8");
 }
 
 export async function removeWork(work: string): Promise<void> {
