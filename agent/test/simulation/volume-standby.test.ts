@@ -337,6 +337,65 @@ describe("a standby copy", () => {
   });
 });
 
+describe.each([
+  ["a nearly full disk", () => Promise.resolve((diskOf(second).isCramped = true))],
+  ["a drain", () => world.settled(world.masterControl().drain(second, 600_000))],
+  [
+    "a new constraint",
+    () =>
+      cluster.declare("data", {
+        constraints: [{ attribute: "node", operator: "UNLIKE", value: second }],
+      }),
+  ],
+])("a standby copy that leaves its node for %s", (_, sendAway) => {
+  const isCopying = () => standby()?.reason?.includes(`node ${second} keeps the former one`);
+  const completeCopies = () => standbyCopies().filter((one) => one.standby?.state);
+
+  beforeEach(async () => {
+    await start("leaving", 5);
+    await protect({ backup, onNodeGone: "restore" });
+    await cluster.pass(31_000);
+    await sendAway();
+  });
+
+  it("stays until its successor is complete", async () => {
+    let least = Infinity;
+    await once(
+      "a copy elsewhere",
+      () => {
+        least = Math.min(least, completeCopies().length);
+        return (standby()?.copy?.node ?? second) !== second;
+      },
+      700_000,
+    );
+    await cluster.settled();
+    expect([least, diskOf(second).records.size, standbyCopies().length]).toEqual([1, 0, 1]);
+  });
+
+  it("takes over if the source dies before that", async () => {
+    const [{ id } = { id: "" }] = completeCopies();
+    await once("the next copy", isCopying, 700_000);
+    await kill(home);
+    await forget(home);
+    await once("the takeover", () => cluster.member("data").takeover);
+    expect([cluster.member("data").node, diskOf(second).data.get(id)]).toEqual([
+      second,
+      expect.any(Number),
+    ]);
+  });
+
+  it("stays as an old copy if the source is emptied before that", async () => {
+    const [{ id } = { id: "" }] = completeCopies();
+    await once("the next copy", isCopying, 700_000);
+    cluster.rules.hasOwnPrograms = true;
+    diskOf(home).data.set(writers()[0]?.source ?? "", 0);
+    await once("a copy elsewhere", () => standby()?.copy);
+    await cluster.settled();
+    expect(cluster.member("data").oldCopies).toMatchObject([{ id }]);
+    expect(diskOf(second).data.get(id)).toBeGreaterThan(0);
+  });
+});
+
 describe("a takeover", () => {
   beforeEach(() => start("takeover"));
 

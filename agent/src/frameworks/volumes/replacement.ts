@@ -33,7 +33,8 @@ export const replace: Step = (pass) => {
   const isOverdue = pass.hasLasted("away", isAway && !isAwaited(pass), volume.replaceAfterMs);
   const isGone = copy !== undefined && registry.isGone(copy.node);
   const isDue = isAway && isWanted(pass) && (isGone || isOverdue);
-  if (isDue && isGone && volume.onNodeGone === "restore" && !completeStandby(member))
+  const hasStandby = (completeStandby(member) ?? member.formerStandby) !== undefined;
+  if (isDue && isGone && volume.onNodeGone === "restore" && !hasStandby)
     return restoredInPlace(registry, volume, { backup: "latest" }).states[number];
   return handOver(pass, isDue && registry.canSpare(volume, number));
 };

@@ -1,7 +1,7 @@
 /** The master's knowledge of a standby copy. It changes with each round, so it is not stored. */
 import { formatDuration } from "../../contract/index";
 import type { Volume } from "../../model/volume/record";
-import type { RoundOutcome } from "../../model/volume/standby";
+import type { Amount, RoundOutcome } from "../../model/volume/standby";
 
 /** With the time of a round, the copy is then under a minute old. */
 const usualEveryMs = 30_000;
@@ -18,6 +18,7 @@ export interface StandbyFacts {
   isKnown?: boolean;
   /** The time of its state, calendar time. */
   atMs?: number | undefined;
+  amount?: Amount | undefined;
   /** When the last round began, monotonic. */
   beganMs?: number;
   /** Since when its source has been available, monotonic. */

@@ -98,10 +98,11 @@ export class StandbyPlan {
     return there !== undefined && explainShortage(there.free, need) === undefined;
   }
 
-  /** Whether the group's copies would be of more use on another node. */
-  hasBetterThan(group: readonly Volume[], node: string, source: string): boolean {
+  /** Another node, on which the group's copies would be of more use. */
+  betterThan(group: readonly Volume[], node: string, source: string): string | undefined {
     const choice = this.choose(group, source);
-    return "node" in choice && (!this.nodes.has(node) || this.couldRun(group, choice.node));
+    if (!("node" in choice)) return undefined;
+    return !this.nodes.has(node) || this.couldRun(group, choice.node) ? choice.node : undefined;
   }
 
   /** Why the group's copies must leave the node, which counts as done. undefined: they may stay. */

@@ -30,12 +30,13 @@ export function viewStandby(registry: Registry, volume: Volume, number: number):
   };
 }
 
-function whyUnready({ standby, copy }: Member, isAway: boolean): string {
+function whyUnready({ standby, formerStandby, copy }: Member, isAway: boolean): string {
   const node = `node ${standby?.node ?? ""}`;
   if (standby?.of !== copy?.id) return "it gets a new one, because its data has moved";
   if (isAway) return `its copy is on ${node}, which is unavailable`;
-  return standby?.complete
-    ? `${node} has not reported yet`
+  if (standby?.complete) return `${node} has not reported yet`;
+  return formerStandby
+    ? `a new copy is being made on ${node}, and node ${formerStandby.node} keeps the former one until then`
     : `its first copy is being made on ${node}`;
 }
 

@@ -3,11 +3,13 @@ import {
   advanced,
   isSwitched,
   type Member,
+  type OldCopy,
   retired,
   type Standby,
   type Volume,
   withoutMove,
 } from "../../model/volume/record";
+import { isEmptied } from "../../model/volume/standby";
 import { sleep } from "../../ports/clock";
 import { tolerate } from "../kit/unexpected";
 import { type Registry, withMember } from "./registry";
@@ -75,10 +77,38 @@ export function withoutStandby(registry: Registry, before: Member, mayKeep = tru
   const { restoreId, ended } = member.old.find(({ id }) => id === standby.of) ?? {};
   const isKept =
     mayKeep && standby.complete && (standby.held ?? isInDoubt(registry, member, standby));
-  const old = isKept
-    ? { ...retired(standby, false), restoreId, ended }
-    : { ...retired(standby, true), unreserved: true };
-  return advanced(member, { standby: undefined, old: [...member.old, old] });
+  const old = isKept ? { ...retired(standby, false), restoreId, ended } : discarded(standby);
+  return advanced(withFormerStandby(member), { old: [...member.old, old] });
+}
+
+/** The former standby copy, if there is one, takes the place of the present one. */
+export function withFormerStandby(member: Member): Member {
+  return { ...member, standby: member.formerStandby, formerStandby: undefined };
+}
+
+/**
+ * The member whose standby copy has become complete. If the source was emptied meanwhile, the former
+ * copy may be the only good one, and stays as an old copy. A new master knows only that it had files.
+ */
+export function succeeded({ standbys }: Registry, member: Member): Member {
+  const { standby, formerStandby, old } = member;
+  if (!standby || !formerStandby) return member;
+  const [before, now] = [formerStandby, standby].map(({ id }) => standbys.get(id)?.amount);
+  if (!now || !isEmptied(before ?? { files: 1, kiB: 0 }, now)) return withoutFormerStandby(member);
+  return advanced(member, {
+    formerStandby: undefined,
+    old: [...old, retired(formerStandby, false)],
+  });
+}
+
+export function withoutFormerStandby(member: Member): Member {
+  const { formerStandby, old } = member;
+  if (!formerStandby) return member;
+  return advanced(member, { formerStandby: undefined, old: [...old, discarded(formerStandby)] });
+}
+
+function discarded(standby: Standby): OldCopy {
+  return { ...retired(standby, true), unreserved: true };
 }
 
 /** Whether the data that the standby copy has followed is still wanted, and may be lost. */

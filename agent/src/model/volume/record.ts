@@ -210,6 +210,8 @@ const memberFields = {
   move: object({ optional: true, fields: moveFields }),
   /** Follows `copy` on another node, and reserves no disk there. A move to that node has it as `other` too. */
   standby: object({ ...ofStandby, optional: true, fields: standbyFields }),
+  /** The complete standby copy on another node. It stays until `standby` is complete, and follows no more. */
+  formerStandby: object({ ...ofStandby, optional: true, fields: standbyFields }),
   /** The present data has come from a standby copy. */
   takeover: object({ ...ofStandby, optional: true, fields: takeoverFields }),
   /** Earlier copies. None of them is mounted unless an operator brings it back. */
@@ -252,10 +254,12 @@ export function isUnused({ fresh, restore, old }: Member): boolean {
 }
 
 export function copiesOf(member: Member): Copy[] {
-  const { copy, move, staged, successor, standby, old } = member;
+  const { copy, move, staged, successor, standby, formerStandby, old } = member;
   const apart = movesToStandby(member) ? undefined : standby;
   return [
-    ...[copy, move?.other, staged?.copy, successor, apart].flatMap((one) => one ?? []),
+    ...[copy, move?.other, staged?.copy, successor, apart, formerStandby].flatMap(
+      (one) => one ?? [],
+    ),
     ...old,
   ];
 }
@@ -270,6 +274,7 @@ export function reservingCopies(member: Member): Copy[] {
   return copiesOf({
     ...member,
     standby: undefined,
+    formerStandby: undefined,
     old: member.old.filter((one) => !one.unreserved),
   }).filter(({ storage, missing }) => storage === undefined && !missing);
 }

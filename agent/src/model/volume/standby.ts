@@ -63,6 +63,7 @@ export interface StandbyReport extends Readonly<RoundOutcome> {
   readonly copies: readonly {
     /** Absent until the copy is complete. */
     readonly atMs?: number | undefined;
+    readonly amount?: Amount | undefined;
     /** It is no standby copy any more. spoiled: a move has rewritten it. promoted: tasks may have had it. */
     readonly end?: "missing" | "spoiled" | "promoted";
   }[];

@@ -48,7 +48,7 @@ export class StandbyCopies {
       kind: "standby",
       ...(isRun && this.outcomes.get(wanted[0]?.copy ?? "")),
       copies: find().map((one, index) => {
-        if (one) return { atMs: one.state?.atMs };
+        if (one) return { atMs: one.state?.atMs, amount: one.state };
         const { role } = this.copies.get(wanted[index]?.copy ?? "") ?? {};
         if (role === undefined) return { end: "missing" };
         return { end: role === "partial" ? "spoiled" : "promoted" };
