@@ -36,11 +36,13 @@ interface Site {
   readonly files: number;
   readonly pair: readonly [Held, Held];
   readonly data: string;
+  /** The target of the bare rsync. */
+  readonly mirror: string;
   readonly image: string;
   readonly signal: AbortSignal;
 }
 
-/** Two keepers in this process, with their real drivers and streams, and a writer in a container. */
+/** Two keepers in this process, with their real drivers and streams, volumes of the usual form, and a writer in a container. */
 export async function runStandbyBench(rounds: number): Promise<Figure[]> {
   const image = await ensureOldResticImage((line) => console.error(line));
   return withScratch(async (signal) => {
@@ -52,9 +54,13 @@ export async function runStandbyBench(rounds: number): Promise<Figure[]> {
     const figures: Figure[] = [];
     try {
       for (const files of sizes) {
-        const source = await first.make("data", "directory");
-        const pair = [source, await second.make("data", "directory", { isStandby: true })] as const;
-        const site = { files, pair, data: await dataOf(source), image, signal };
+        // An image has an inode for each 16 KiB.
+        const sizeMiB = 256 + Math.ceil(files / 60);
+        const source = await first.make("data", "image", { sizeMiB });
+        const copy = await second.make("data", "image", { sizeMiB, isStandby: true });
+        const mirror = await dataOf(await second.make("mirror", "image", { sizeMiB }));
+        const pair = [source, copy] as const;
+        const site = { files, pair, data: await dataOf(source), mirror, image, signal };
         await fill(site);
         figures.push(
           ...(await measureRounds(site, rounds)),
@@ -64,6 +70,7 @@ export async function runStandbyBench(rounds: number): Promise<Figure[]> {
       }
       return figures;
     } finally {
+      for (const node of started.nodes) await node.removeAll();
       await started.close();
     }
   });
@@ -98,8 +105,7 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 
 /** The bare rsync copies within this machine, and neither pauses nor flushes. */
 async function measureRounds(site: Site, rounds: number): Promise<Figure[]> {
-  const { files, data, signal } = site;
-  const mirror = join(tmpdir(), "mirror");
+  const { files, data, mirror, signal } = site;
   const bare = () => run("rsync", ["-aHAXS", "--delete", `${data}/`, mirror], { ...long, signal });
   const [own, peer, shares]: [number[], number[], number[]] = [[], [], []];
   await sleep(settlesMs + 1000);
@@ -120,7 +126,6 @@ async function measureRounds(site: Site, rounds: number): Promise<Figure[]> {
       (100 * (processorMsWithChildren(process.pid) - beforeMs)) / intervalOf({}, facts).everyMs,
     );
   }
-  await run("rm", ["-rf", mirror], long);
   return [
     {
       name: `${files} files: a round with ${changed.files} changed ones`,
