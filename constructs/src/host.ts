@@ -34,6 +34,12 @@ export interface SshWayOptions extends SshOptions {
 export interface SshHostOptions extends SshWayOptions, AddressOption {
   /** @default the host, if it is an IPv4 address or known only later */
   readonly address?: string;
+  /**
+   * The id of the resource that makes the server. With it, the plan notices that the server would be
+   * replaced, and refuses that if the cluster would lose its majority or data.
+   * @default the ids of the resources from which the target and `address` come
+   */
+  readonly machineId?: string;
 }
 
 export interface SshJump extends SshOptions {
@@ -69,7 +75,7 @@ export interface DockerHostOptions extends AddressOption {
 /** The connection to a node's machine, as configuration of the node's resource. */
 export type Connection =
   | { readonly local: Record<string, never> }
-  | { readonly ssh: NodeSsh }
+  | { readonly ssh: NodeSsh; readonly machineId?: string }
   | { readonly docker: NodeDocker };
 
 /** A machine, and how to connect to it. */
@@ -97,7 +103,7 @@ export class Host {
    * given
    */
   static ssh(target: string, options: SshHostOptions = {}): Host {
-    const { address, ...way } = options;
+    const { address, machineId, ...way } = options;
     const what = `Host.ssh('${target}')`;
     const place = sshTarget(what, target);
     const found = address ?? (isLate(place.host) || isIpv4(place.host) ? place.host : undefined);
@@ -106,7 +112,8 @@ export class Host {
         `${what}: '${place.host}' is a name; set address to the IPv4 address at which the other nodes and their containers can reach it`,
       );
     const ssh: NodeSsh = { ...place, ...wayOf(what, way) };
-    return new Host("ssh", checkedAddress(what, { address: found }), { ssh });
+    const connection = { ssh, ...(machineId !== undefined && { machineId }) };
+    return new Host("ssh", checkedAddress(what, { address: found }), connection);
   }
 
   /**

@@ -578,7 +578,14 @@ describe("whatever Terraform knows only later", () => {
     };
     const jump = { target: "b", privateKeyFile: "/j", knownHostsFile: "/h" };
     type Way = Required<Omit<SshHostOptions, "privateKey" | "knownHostsFile" | "agent">>;
-    const way: Way = { address: "10.0.0.5", privateKeyFile: "/k", hostKey: "k", sudo: true, jump };
+    const way: Way = {
+      address: "10.0.0.5",
+      privateKeyFile: "/k",
+      hostKey: "k",
+      sudo: true,
+      jump,
+      machineId: "i-1",
+    };
     expectAllMayBeLate({ target: "web-1", way }, (scope, props) => {
       on(scope, Host.ssh(props.target, props.way));
     });

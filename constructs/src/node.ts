@@ -11,6 +11,7 @@ import type { Host } from "./host";
 import { checked, holdsAny, listOf, mapOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
+import { machineIdOf } from "./machine-id";
 import { checkedName } from "./names";
 import { nextDockerAddress, nextLocalAddress } from "./next-address";
 import type { Size } from "./size";
@@ -184,6 +185,7 @@ export class Node extends Construct {
       name: this.name,
       cluster: props.joinKey,
       address: this.address,
+      ...machineConfig(this),
       ...props.host.connection,
       ...(props.publicAddresses && { publicAddresses: listOf(props.publicAddresses) }),
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
@@ -288,6 +290,13 @@ function copyOf(sets: ItemSets): Record<string, string[]> {
   return whenKnown(sets, (known) =>
     Object.fromEntries(Object.entries(known).map(([name, items]) => [name, listOf(items)])),
   );
+}
+
+function machineConfig(node: Node): { machineId?: string } {
+  const { connection } = node.host;
+  const machineId =
+    "ssh" in connection ? machineIdOf(node, [connection.ssh.host, node.address]) : undefined;
+  return machineId === undefined ? {} : { machineId };
 }
 
 function logsConfig({ logs: { budget, driver } = {} }: NodeProps): { logs?: NodeLogs } {

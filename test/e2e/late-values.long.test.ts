@@ -23,6 +23,8 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
   let keys: SshKeys;
   let server: SshServer;
   let clusterId: string;
+  /** The nodes whose machines have got another image. */
+  let rebuilt: string[] = [];
 
   beforeAll(async () => {
     keys = new SshKeys();
@@ -54,6 +56,17 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
     expectDone(await project.plan());
   });
 
+  test("a plan that replaces two of them is refused, and one of them is not", async () => {
+    rebuilt = ["n2", "n3"];
+    write(1, 2, 4);
+    const { code, text } = await project.apply();
+    expect([code, text]).toEqual([1, expect.stringContaining("servers of too many voters")]);
+    rebuilt = ["n3"];
+    write(1, 2, 4);
+    expectDone(await project.apply());
+    expectDone(await project.plan());
+  });
+
   test("are destroyed without a trace", async () => {
     expectDone(await project.destroy());
     expect(processesOf(folder)).toEqual([]);
@@ -74,7 +87,7 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
     clusterId = cluster.resource.friendlyUniqueId;
     for (const [index, end] of ends.entries()) {
       const name = `n${index + 1}`;
-      const machine = makeMachine(stack, `machine-${name}`, end);
+      const machine = makeMachine(stack, name, end);
       cluster.addNode(name, hostOf(machine, index), {
         dataDir: join(folder, name),
         resources: { cpus: 1, memory: Size.mebibytes(128) },
@@ -102,7 +115,7 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
   }
 
   /** The attributes that a cloud provider knows after it has created a machine. */
-  function makeMachine(stack: TerraformStack, id: string, end: number): Machine {
+  function makeMachine(stack: TerraformStack, node: string, end: number): Machine {
     const login = { user: userInfo().username, port: server.port };
     const input = {
       ...login,
@@ -110,7 +123,8 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
       hostKey: keys.publicKey(keys.host),
       target: `${login.user}@127.0.0.1:${login.port}`,
     };
-    const machine = new DataResource(stack, id, { input });
+    const triggersReplace = { image: rebuilt.includes(node) ? "new" : "old" };
+    const machine = new DataResource(stack, `machine-${node}`, { input, triggersReplace });
     const text = (name: string): string => machine.getStringAttribute(`output.${name}`);
     return {
       address: text("address"),

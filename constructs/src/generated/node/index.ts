@@ -53,6 +53,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly logs?: NodeLogs;
   /**
+  * The `id` of the resource that makes the node's server. A plan does not know it if it replaces that server, and is refused if the cluster would lose its majority or data then. Without it, the plan takes an unknown `ssh.host` for a new server.
+  */
+  readonly machineId?: string;
+  /**
   * Name in the cluster. A voter has the name that the cluster declares.
   */
   readonly name: string;
@@ -3337,6 +3341,7 @@ export class Node extends cdktf.TerraformResource {
     this._firewall.internalValue = config.firewall;
     this._local.internalValue = config.local;
     this._logs.internalValue = config.logs;
+    this._machineId = config.machineId;
     this._name = config.name;
     this._network.internalValue = config.network;
     this._prepare = config.prepare;
@@ -3545,6 +3550,22 @@ export class Node extends cdktf.TerraformResource {
     return this._logs.internalValue;
   }
 
+  // machine_id - computed: false, optional: true, required: false
+  private _machineId?: string;
+  public get machineId() {
+    return this.getStringAttribute('machine_id');
+  }
+  public set machineId(value: string) {
+    this._machineId = value;
+  }
+  public resetMachineId() {
+    this._machineId = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get machineIdInput() {
+    return this._machineId;
+  }
+
   // name - computed: false, optional: false, required: true
   private _name?: string;
   public get name() {
@@ -3713,6 +3734,7 @@ export class Node extends cdktf.TerraformResource {
       firewall: nodeFirewallToTerraform(this._firewall.internalValue),
       local: nodeLocalToTerraform(this._local.internalValue),
       logs: nodeLogsToTerraform(this._logs.internalValue),
+      machine_id: cdktf.stringToTerraform(this._machineId),
       name: cdktf.stringToTerraform(this._name),
       network: nodeNetworkToTerraform(this._network.internalValue),
       prepare: cdktf.booleanToTerraform(this._prepare),
@@ -3792,6 +3814,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "NodeLogs",
+      },
+      machine_id: {
+        value: cdktf.stringToHclTerraform(this._machineId),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       name: {
         value: cdktf.stringToHclTerraform(this._name),

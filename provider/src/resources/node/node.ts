@@ -35,6 +35,7 @@ import type { InstallOptions, Prepared } from "./install/install-node";
 import { accessOf } from "./node-access";
 import { awaitMachine } from "./install/new-machine";
 import { askAbout, isStillLost, mayBeLost, planOfLost, withWayOut } from "./lost-node";
+import { lostServersOf } from "./lost-servers";
 import { checkMachine, prepareMachine } from "./machine-needs";
 import { isInstalledAt } from "./new-ssh-address";
 import { planNode } from "./node-plan";
@@ -75,12 +76,17 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       await destroyNode(context, before, limitOf(plan, "update"));
       context.saveState({ ...plan, status: "down" });
       await machineOf(context, plan, "update");
-    } else if (mayBeLost(plan, before) && (await staysAway(context, plan)))
+    } else if (hasNewServer(plan, before)) await machineOf(context, plan, "update");
+    else if (mayBeLost(plan, before) && (await staysAway(context, plan)))
       return { ...plan, runtime_hash: plan.runtime_hash ?? state.runtime_hash, status: "lost" };
     return settle(context, plan, "update", (install) => inTurn(context, plan, install));
   },
 
   delete: (context, state) => destroyNode(context, state, limitOf(state, "delete")),
+
+  async planDestroy(context, state) {
+    if (state.machine_id !== null) (await lostServersOf(context, state))?.removed.add(state.name);
+  },
 
   import: (context, id) => importNode(context, id),
 
@@ -94,7 +100,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     const plan =
       prior && mayBeLost(planned.plan, prior) ? planOfLost(planned.plan, prior) : planned.plan;
     if (prior?.status === "refused") await checkLogin(context, plan, prior);
-    if (prior) await refuseHarmfulMove(context, plan, prior);
+    if (prior) await refuseHarmfulMove(context, { config: request.config, plan }, prior);
     if (prior) await checkUpgrade(context, plan, prior);
     planEncryption(context, plan, prior);
     planNetwork(context, plan, prior);
@@ -107,6 +113,10 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     return plan;
   },
 });
+
+function hasNewServer({ machine_id: next }: NodeModel, { machine_id: before }: NodeModel): boolean {
+  return before !== null && next !== null && next !== before;
+}
 
 async function staysAway(context: Write, plan: NodeModel): Promise<boolean> {
   const failure = await whyUnread(context, plan);

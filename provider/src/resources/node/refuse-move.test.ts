@@ -1,5 +1,6 @@
 import type { VolumeView } from "@covey/agent/contract";
-import { type ClusterNow, harmOf, type Move } from "./refuse-move";
+import type { ClusterNow } from "./lost-servers";
+import { harmOf, type Move } from "./refuse-move";
 
 const members: ClusterNow["members"] = [
   { name: "node-1", address: "10.0.0.1", status: "dead" },

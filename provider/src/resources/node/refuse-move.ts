@@ -1,12 +1,12 @@
-import type { MemberView, VolumeView } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
 import { originOf } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
 import { allKnown } from "../known";
 import type { Context } from "./engine-of";
+import { type ClusterNow, getsNewServer, lostServersOf } from "./lost-servers";
 import { takesAddressInPlace } from "./new-address";
 import { isInstalledAt } from "./new-ssh-address";
-import { accessInState, clusterClient, othersOf } from "./node-access";
+import { accessInState } from "./node-access";
 import { volumesOn } from "./remove/kept-volumes";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { isOnSameMachine } from "./target";
@@ -19,11 +19,6 @@ export interface Move {
   readonly to: string | null;
   /** The node's name after the plan. */
   readonly renamed: string;
-}
-
-export interface ClusterNow {
-  readonly members: readonly Pick<MemberView, "name" | "address" | "status">[];
-  readonly volumes: readonly VolumeView[];
 }
 
 /** Whether the existing installation is in another place, so that it must be removed first. */
@@ -56,28 +51,26 @@ export function isOfOtherCluster(joinKey: string, state: NodeModel): boolean {
  */
 export async function refuseHarmfulMove(
   context: Context,
-  plan: NodePlan,
+  { config, plan }: Readonly<Record<"config" | "plan", NodePlan>>,
   state: NodeModel,
 ): Promise<void> {
   const move = moveOf(plan, state);
-  const access = accessInState(state);
   if (!move && isReaddressed(plan, state))
     context.diagnostics.warn(
       `The new address of node '${state.name}' restarts its tasks`,
       "The node keeps its data. Requests fail until the tasks run again.",
     );
-  if (!move || !access) return;
-  const client = clusterClient(access, [...othersOf(access), access.api]);
-  const call = { signal: AbortSignal.timeout(context.providerData.nodeTiming.readMs) };
-  const [members, volumes] = await Promise.all([
-    client.members(call).catch(() => []),
-    client.volumes(call).catch(() => []),
-  ]);
-  client.close();
-  const harm = harmOf(move, { members, volumes });
-  if (!harm) return;
-  const mayStay = move.renamed === move.node && hasOnlyNewSshAddress(move.place, state);
-  if (!mayStay || !(await isInstalledAt(context, move.place, state))) throw harm;
+  const isNewServer = getsNewServer(config, state);
+  const lost = move || isNewServer ? await lostServersOf(context, state) : undefined;
+  if (isNewServer) lost?.replaced.add(state.name);
+  if (!move || !lost) return;
+  const harm = harmOf(move, lost);
+  const isSameNode = move.renamed === move.node;
+  const mayStay = isSameNode && hasOnlyNewSshAddress(move.place, state);
+  if (harm && !(mayStay && (await isInstalledAt(context, move.place, state)))) throw harm;
+  // The only voter moves with an empty store, and the deploy fills that again.
+  const isWatched = lost.voters.length > 1 && lost.members.length > 0;
+  if (isSameNode && !mayStay && isWatched) lost.moved.add(state.name);
 }
 
 function isReaddressed({ address, cluster }: NodePlan, state: NodeModel): boolean {

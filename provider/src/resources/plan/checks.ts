@@ -4,6 +4,7 @@
  */
 import { type DeferrableContext, PluginError, type Resource } from "../../plugin";
 import { ofJobCycle } from "../job/cycles";
+import { ofLostServers } from "../node/lost-servers";
 import { ofUnlikeNodes } from "../node/unlike-nodes";
 import type { ProviderData } from "../provider-data";
 import { ofContents } from "../replacements/contents";
@@ -29,6 +30,7 @@ const ofAny: readonly Check<Planned>[] = [
   ofDestroyedData,
   ofContents,
   ofLeftBackups,
+  ofLostServers,
 ];
 const ofDeclared: readonly Check<Declared>[] = [
   ofUnsavedData,

@@ -8,6 +8,7 @@ import type { NodeTarget } from "../../connection";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
+import type { LostServers } from "../node/lost-servers";
 import { type Planned, plannedOf } from "../replacements/planned";
 
 /** A resource that the program declares. `prior` undefined: the plan creates it. */
@@ -55,6 +56,8 @@ export class ClusterPlan implements PlanPart {
   readonly removing = new Map<string, readonly Claim[]>();
   /** The things that this apply has begun to create, as `KIND/NAME`. */
   readonly created = new Set<string>();
+  /** Absent until the plan moves a node, or takes a server away. */
+  lostServers: LostServers | undefined;
   /** By the node's name, in the order of the plan. */
   readonly tunnelEnds = new Map<string, TunnelEnd>();
   readonly #byName = new Map<string, Declared[]>();

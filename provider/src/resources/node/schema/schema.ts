@@ -88,6 +88,11 @@ export const nodeSchema = {
       description:
         "IPv4 and IPv6 addresses at which visitors reach the node. A load balancer with `dns` puts them into the records of its domains. Empty: none. Default: for each family, the SSH address if it is public, or else a public address that the machine has.",
     }),
+    machine_id: string({
+      optional: true,
+      description:
+        "The `id` of the resource that makes the node's server. A plan does not know it if it replaces that server, and is refused if the cluster would lose its majority or data then. Without it, the plan takes an unknown `ssh.host` for a new server.",
+    }),
     data_dir: string({
       optional: true,
       computed: true,

@@ -1,0 +1,159 @@
+/**
+ * Refuses a plan in which another provider destroys servers that the cluster cannot do without. Terraform
+ * destroys a server before it updates the node, so only the plan can stop that. The provider sees no other
+ * resource: it knows a replaced server only by values of its node that the plan does not know yet.
+ */
+import type { MemberView, VolumeMemberView, VolumeView } from "@covey/agent/contract";
+import { isUnknown } from "../../plugin";
+import { decodeJoinKey } from "../keys/join-key";
+import { type Finding, refusal } from "../plan/finding";
+import type { PlanRecord } from "../plan/record";
+import { type Planned, plannedOf } from "../replacements/planned";
+import type { Context } from "./engine-of";
+import { accessInState, clusterClient, othersOf } from "./node-access";
+import type { NodeModel, NodePlan } from "./schema/schema";
+
+export interface ClusterNow {
+  readonly members: readonly Pick<MemberView, "name" | "address" | "status">[];
+  readonly volumes: readonly VolumeView[];
+}
+
+/** The servers that one plan takes from a cluster. */
+export interface LostServers extends ClusterNow {
+  readonly voters: readonly string[];
+  /** Nodes that stay in the program, and get a server that does not exist yet. */
+  readonly replaced: Set<string>;
+  /** Nodes that are installed anew in a known place. Their former server may stay. */
+  readonly moved: Set<string>;
+  /** Nodes that leave the program together with their server. */
+  readonly removed: Set<string>;
+}
+
+/**
+ * Without `machine_id`, an address that is not known yet may be that of a new server.
+ * @param config not the plan, in which a voter may have its address from a key that is not known yet
+ */
+export function getsNewServer(config: NodePlan, state: NodeModel): boolean {
+  const { machine_id, address, ssh } = config;
+  if (state.ssh === null) return false;
+  if (machine_id !== null) return isUnknown(machine_id);
+  return isUnknown(ssh) || isUnknown(ssh?.host) || isUnknown(address);
+}
+
+/** Asks the cluster once for each plan. Both lists are empty if it does not answer. */
+export async function lostServersOf(
+  { providerData }: Context,
+  state: NodeModel,
+): Promise<LostServers | undefined> {
+  const access = accessInState(state);
+  if (!access) return undefined;
+  const part = providerData.plan.around(plannedOf("covey_node", state));
+  if (part.lostServers) return part.lostServers;
+  const client = clusterClient(access, [...othersOf(access), access.api]);
+  const call = { signal: AbortSignal.timeout(providerData.nodeTiming.readMs) };
+  const [members, volumes] = await Promise.all([
+    client.members(call).catch(() => []),
+    client.volumes(call).catch(() => []),
+  ]);
+  client.close();
+  const voters = Object.keys(decodeJoinKey(state.cluster).voters);
+  const [replaced, moved, removed] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  return (part.lostServers ??= { members, volumes, voters, replaced, moved, removed });
+}
+
+export function ofLostServers(latest: Planned, record: PlanRecord): Finding[] {
+  const part = record.home(latest);
+  const { lostServers: lost } = part;
+  if (!lost) return [];
+  const leaving = part.destroyed.flatMap(({ type, name = "" }) =>
+    type === "covey_node" ? name : [],
+  );
+  const keptMembers = (volume: string): number => {
+    const { members = 0 } = part.find("covey_volume", volume)?.model ?? {};
+    return typeof members === "number" ? members : 1;
+  };
+  return [...ofMajority(lost, leaving), ...ofData(lost, keptMembers)];
+}
+
+const staysAnyway =
+  "If a server stays, and only its address is not known yet, give its host the server's id as 'machineId'.";
+const unwanted =
+  "If you did not mean to replace it, undo the change, or list the changed attribute in the server's 'lifecycle.ignoreChanges'.";
+
+/** `leaving`: the nodes that the plan takes out of the program. */
+export function ofMajority(lost: LostServers, leaving: readonly string[]): Finding[] {
+  const { voters } = lost;
+  const replaced = new Set([...lost.replaced, ...lost.moved]);
+  const living = voters.filter((name) => !isDead(lost, name));
+  const hit = living.filter((name) => replaced.has(name));
+  const left = living.filter((name) => !replaced.has(name) && !leaving.includes(name));
+  if (hit.length === 0 || left.length * 2 > voters.length) return [];
+  const others = voters.filter((name) => !hit.includes(name) && !left.includes(name));
+  const also = others.length > 0 ? `, while ${others.join(", ")} would be dead or removed` : "";
+  const way =
+    voters.length === 1
+      ? "To move to another server, first grow to three voters (docs/operations/servers.md)."
+      : "Replace one voter in each deploy, and dead voters first.";
+  const ifLost =
+    lost.members.length === 0
+      ? " The cluster does not answer: if its servers are lost for good, see docs/operations/disaster-recovery.md."
+      : "";
+  return [
+    refusal(
+      "The plan would replace the servers of too many voters",
+      `It installs ${hit.join(", ")} anew${also}. The cluster keeps its data only if ${Math.floor(voters.length / 2) + 1} of its ${voters.length} voters stay. Nothing was changed.\n\n${unwanted} ${way} ${staysAnyway} For a new and empty cluster, undo the change and destroy the old one first.${ifLost}`,
+    ),
+  ];
+}
+
+/** `keptMembers`: how many members of the volume this plan has declared so far. */
+export function ofData(lost: LostServers, keptMembers: (volume: string) => number): Finding[] {
+  const { replaced, removed, volumes } = lost;
+  return volumes.flatMap((volume) => {
+    const { name, members } = volume.spec;
+    return volume.members.slice(0, volume.declared ? members : 0).flatMap((one) => {
+      const { node = "", member } = one;
+      const isHit = replaced.has(node) || (removed.has(node) && member < keptMembers(name));
+      if (!isHit || !isOnDisk(one)) return [];
+      const isAlive = !isDead(lost, node);
+      if (!isAlive && hasOtherCopy(lost, volume)) return [];
+      return dataRefusal({ node, name, isAlive, isReplaced: replaced.has(node) });
+    });
+  });
+}
+
+function dataRefusal(hit: {
+  readonly node: string;
+  readonly name: string;
+  readonly isAlive: boolean;
+  readonly isReplaced: boolean;
+}): Finding {
+  const { node, name, isAlive, isReplaced } = hit;
+  const way = isAlive
+    ? `Run 'covey drain ${node} --move-volumes' first, which needs another node with room.`
+    : `The node is dead, and no other has that data. Bring it back, or give the data up by 'covey forget ${node}'.`;
+  return refusal(
+    `The plan would destroy the server of node '${node}', which has data`,
+    `Volume '${name}' is on its disk. Nothing was changed. ${way}${isReplaced ? `\n\n${unwanted} ${staysAnyway}` : ""}`,
+  );
+}
+
+function hasOtherCopy(lost: LostServers, { spec, members }: VolumeView): boolean {
+  const stays = (node: string | undefined): boolean =>
+    node !== undefined &&
+    !lost.replaced.has(node) &&
+    !lost.removed.has(node) &&
+    !isDead(lost, node);
+  if (spec.members === 1) return spec.essential === false || stays(members[0]?.standby?.copy?.node);
+  return spec.essential !== true && members.some((one) => isOnDisk(one) && stays(one.node));
+}
+
+function isOnDisk({ node, storage, state }: VolumeMemberView): boolean {
+  return node !== undefined && storage === undefined && state !== "lost";
+}
+
+/** A node counts as alive while the cluster does not answer. */
+function isDead({ members }: ClusterNow, node: string): boolean {
+  const { status } = members.find(({ name }) => name === node) ?? {};
+  return members.length > 0 && status !== "alive" && status !== "suspect";
+}
