@@ -25,6 +25,7 @@ const fixedNames: Readonly<Record<string, string>> = {
   covey_notify: "notify",
   covey_backup: "backup",
   covey_survival: "survival",
+  covey_fence: "fence",
 };
 
 /** @throws Error if `movedFrom` is no path */

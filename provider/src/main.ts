@@ -36,6 +36,7 @@ import {
   frameworkResource,
   serviceResource,
   survivalResource,
+  fenceResource,
   volumeResource,
   backupResource,
   Contacts,
@@ -129,6 +130,7 @@ export const provider = withProviderData<ProviderData>().provider({
     roleResource,
     notifyResource,
     survivalResource,
+    fenceResource,
     frameworkResource,
   ].map((resource) => {
     // An owner's name explains a taken name better than the guess of a lost state, so it comes first.

@@ -99,6 +99,7 @@ export function newTerm(
         master: nodes[0]?.name ?? "",
         voters: nodes.slice(0, 3).map(({ name }) => name),
       }),
+      forget: nothing,
       mayAct: () => true,
     },
     (_, reason) => {

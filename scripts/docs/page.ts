@@ -52,7 +52,7 @@ export function importSection(folder: string): string[] {
   if (!existsSync(script)) return [];
   return [
     "## Import",
-    "What exists already is taken into the state so:",
+    "This command takes an existing one into Terraform's state:",
     fenced("shell", readFileSync(script, "utf8")),
   ];
 }

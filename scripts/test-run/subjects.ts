@@ -36,7 +36,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "removed-node",
   },
-  { sources: agent("adapters/dns/"), tests: "dns-providers" },
+  { sources: agent("adapters/dns/ adapters/http/"), tests: "dns-providers" },
   {
     sources: [
       ...agent("adapters/dns/ adapters/acme/ frameworks/dns/ frameworks/certificates/ cli/power/"),

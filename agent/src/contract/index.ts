@@ -118,6 +118,8 @@ export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
 export { marathonPath, mesosPaths, mesosReads, mesosVersion, pingPath } from "./mesos-paths";
 export type { RaisedProblem, StandingProblem } from "./standing-problem";
+export type { FenceView } from "./fence";
+export { fenceFields, fenceProblem } from "../model/fence";
 export { notifySchema } from "./notify";
 export type { NotifyView } from "./notify";
 export { notifyFields, notifyProblem } from "../model/notify";
@@ -126,7 +128,7 @@ export { drainSchema, recoverSchema, revokeSchema, transferSchema, votersSchema 
 export { nameDockerApi, progressFault } from "../model/node/docker-api";
 export type { ProgressLine } from "../model/node/docker-api";
 export type { SecretsStep, SecretsView } from "./new-secrets";
-export { digestedText, digestedUrl, secretPurpose } from "./secret-digest";
+export { digestedText, digestedFenceSecret, digestedUrl, secretPurpose } from "./secret-digest";
 export {
   artifactDefaults,
   artifactPatterns,

@@ -67,6 +67,13 @@ const rows = {
       remedy: "Rotate the secrets: raise the cluster's `secretsVersion`, and deploy.",
       page: "operations/secret-rotation",
     },
+    "fence-fails": {
+      meaning:
+        "The master tries the cloud's fence every hour, and could not have a server powered off.",
+      remedy: "Correct the fence's credentials or their rights, and deploy.",
+      page: "operations/fence",
+      alert: { beginsAfterMs: 300_000 },
+    },
     "would-not-survive": {
       meaning:
         "The cluster has three servers or more, but the death of one would take something down, lose its data, or leave it no room.",
@@ -108,6 +115,20 @@ const rows = {
         "Check its machine, network and clock, and its agent's log. If the machine is gone for good, run `covey forget NODE`.",
       page: "operations/nodes",
       alert: { beginsAfterMs: 10_000, endsAfterMs: 10_000, rediscoveryMs: 10_000 },
+    },
+    fenced: {
+      meaning:
+        "The node was silent. The cloud has powered its server off, and the node is forgotten.",
+      remedy: "Start the server again, or give it a new number in the program and deploy.",
+      page: "operations/fence",
+      alert: { beginsAfterMs: 10_000, rediscoveryMs: 10_000 },
+    },
+    "fence-waits": {
+      meaning:
+        "The node has been silent for the fence's time, but its server is not known to be off.",
+      remedy: "Power the server off yourself, and run `covey forget NODE`.",
+      page: "operations/fence",
+      alert: { beginsAfterMs: 60_000 },
     },
     unhealthy: {
       meaning:

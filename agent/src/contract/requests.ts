@@ -19,6 +19,7 @@ export { logSearchSchema } from "./log-search";
 export { shutdownSchema } from "./maintenance";
 export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, revokeSchema, transferSchema, votersSchema } from "./node";
+export { fenceSchema } from "./fence";
 export { notifySchema } from "./notify";
 export { ownerSchema } from "./owner";
 export { principalSchema } from "./principal";

@@ -18,6 +18,7 @@ import type { Objection, ShutdownView } from "./maintenance";
 import type { DomainView } from "./domain";
 import type { ClusterNetworkView } from "./network";
 import type { SecretsView } from "./new-secrets";
+import type { FenceView } from "./fence";
 import type { NotifyView } from "./notify";
 import type { OffersView } from "./offers";
 import type { OwnersView } from "./owner";
@@ -115,6 +116,12 @@ export const api = {
   /** With 0, a cluster that would not survive a server has no standing problem. */
   putSurvival: put("/v1/survival", { body: "survivalSchema" }).answers(),
   deleteSurvival: remove("/v1/survival").answers(),
+
+  /** The settings of the cloud's fence, without its secret. */
+  fence: get("/v1/fence").answers<FenceView>(),
+  /** Lets the master have silent servers powered off, and then forget their nodes. */
+  putFence: put("/v1/fence", { body: "fenceSchema" }).answers(),
+  deleteFence: remove("/v1/fence").answers(),
 
   nodes: get("/v1/nodes").answers<views.NodeView[]>(),
   node: get("/v1/nodes/:name").answers<views.NodeView>(),

@@ -21,3 +21,7 @@ export function digestedText(service: string, what: string, value: string): stri
 export function digestedUrl(url: string): string {
   return digestedText("cluster notify", "url", url);
 }
+
+export function digestedFenceSecret(secret: string): string {
+  return digestedText("cluster fence", "secret", secret);
+}

@@ -2,6 +2,7 @@
 import type { Authority } from "../ports/authority";
 import type { BackupsWorld } from "../ports/backups";
 import type { Catalog } from "../ports/catalog";
+import type { OpenCloud } from "../ports/cloud";
 import type {
   BeginFrameworks,
   BuiltInFramework,
@@ -21,6 +22,8 @@ import type { AlertsWorld } from "./alerts/watch";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { DnsFramework, dnsFramework, type DnsWorld } from "./dns/dns";
 import { DomainsFramework, domainsFramework } from "./domains/domains";
+import { fenceFramework } from "./fence/commands";
+import { FenceFramework } from "./fence/fence";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { eitherOwner } from "./kit/job-owner";
@@ -51,6 +54,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   requestsFramework,
   dnsFramework,
   whatIfFramework,
+  fenceFramework,
 ];
 
 export const readAhead: ReadAhead = function* (state) {
@@ -64,6 +68,7 @@ export interface FrameworkAdapters {
   readonly authority: Authority;
   readonly resolver: Resolver;
   readonly dns: DnsWorld;
+  readonly openCloud: OpenCloud;
   readonly alerts: AlertsWorld;
   readonly orderVolume: OrderVolume;
   readonly importCalls: ImportCalls;
@@ -117,7 +122,8 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const others = { jobs: jobs.commands, volumes, catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
-    const known = { facts, images, jobs, volumes, dns };
+    const fence = new FenceFramework(hostOf(fenceFramework.name), adapters.openCloud);
+    const known = { facts, images, jobs, volumes, dns, fence };
     const [maintenance, network] = [maintenanceFramework.name, networkFramework.name];
     return new Map<string, Framework>([
       [servicesFramework.name, services],
@@ -134,6 +140,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [requestsFramework.name, requestsOn(hostOf(requestsFramework.name), adapters, services)],
       [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
       [whatIfFramework.name, whatIfOn(hostOf(whatIfFramework.name), servicesHost, known)],
+      [fenceFramework.name, fence],
     ]);
   };
 }
@@ -169,9 +176,10 @@ function whatIfOn(
     jobs: JobsFramework;
     volumes: VolumesFramework;
     dns: DnsFramework;
+    fence: FenceFramework;
   },
 ): WhatIfFramework {
-  const { facts, images, jobs, volumes, dns } = others;
+  const { facts, images, jobs, volumes, dns, fence } = others;
   return new WhatIfFramework(host, {
     facts,
     supply: () => servicesHost.supply(),
@@ -180,6 +188,7 @@ function whatIfOn(
     volumeViews: () => volumes.commands.volumes(),
     holdersOf: (image) => images.holdersOf(image),
     addressesOf: (domain) => dns.addressesOf(domain),
+    fence: () => fence.outlook(),
   });
 }
 

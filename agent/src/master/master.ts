@@ -38,7 +38,7 @@ import { Term, type TermWorld } from "./term/term";
 import { readableVoters } from "./term/unread-values";
 import { type ElectorateDoor, VoterChanges } from "./operations/voter-changes";
 
-export interface MasterDependencies extends Omit<TermWorld, "offices"> {
+export interface MasterDependencies extends Omit<TermWorld, "offices" | "forget"> {
   readonly gate: AgentGate;
   /** This node's name. */
   readonly self: string;
@@ -72,7 +72,11 @@ export class Master {
   /** Never starts a term twice. A running term is stopped first. */
   start(term: number): void {
     this.stop(`term ${term} begins`);
-    const world = { ...this.deps, offices: () => this.offices() };
+    const world = {
+      ...this.deps,
+      offices: () => this.offices(),
+      forget: (node: string) => this.forget(node),
+    };
     const current = new Term(term, world, (higher, reason) => {
       if (this.current !== current) return;
       this.stop(reason);

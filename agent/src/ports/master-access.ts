@@ -28,6 +28,8 @@ export interface MasterAccess {
   isLost(node: string): boolean;
   /** The master's own node, and the voters that elect the next. */
   offices(): Offices;
+  /** As `covey forget`. Throws ControlError. */
+  forget(node: string): Promise<void>;
   /** As an operator does it. Throws ControlError. */
   reserve(node: string, change: ReservationChange): Promise<void>;
 }

@@ -14,6 +14,7 @@ import { findOwnAddress, watchOwnAddress } from "../adapters/system/own-address"
 import { raisePriority } from "../adapters/system/priority";
 import { createProber } from "../adapters/system/prober";
 import { systemRandom } from "../adapters/system/random";
+import { openCloud } from "../adapters/cloud/open-cloud";
 import { openZone } from "../adapters/dns/open-zone";
 import { systemResolver } from "../adapters/system/resolver";
 import { startWatchdog } from "../adapters/system/watchdog";
@@ -181,6 +182,7 @@ function worldOf(context: PartContext, parts: Parts): Omit<NodeWorld, "transport
       alerts,
       authority: acmeAuthority,
       dns: { cluster: clusterIdOf(config), openZone },
+      openCloud,
     }),
   };
 }

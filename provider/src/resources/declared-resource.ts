@@ -85,6 +85,30 @@ export function declaredOperations<View, Model extends Place>(
   };
 }
 
+/** For a setting of which a cluster has one, so that its resource has no name. */
+export function singleOperations<View, Model extends Omit<Place, "name">>(
+  name: string,
+  kind: DeclaredResource<View, Model & Place>,
+): Operations<Model> {
+  const operations = declaredOperations(kind);
+  const named = (model: Model): Model & Place => ({ ...model, name });
+  const unnamed = ({ name: _name, ...model }: Model & Place): Model => model as unknown as Model;
+  return {
+    create: async (context, plan) => unnamed(await operations.create(context, named(plan))),
+    update: async (context, plan, state) =>
+      unnamed(await operations.update(context, named(plan), named(state))),
+    async read(context, state) {
+      const found = await operations.read(context, named(state));
+      return found && unnamed(found);
+    },
+    delete: (context, state) => operations.delete(context, named(state)),
+    async import(context) {
+      const found = await operations.import(context, name);
+      return found && unnamed(found);
+    },
+  };
+}
+
 function withId<T extends Place>(place: T): T & Identified {
   return { ...place, id: declaredId(accessOf(place.cluster), place.name) };
 }

@@ -17,6 +17,7 @@ export type { AgentBundle, ProviderData } from "./provider-data";
 export { recovering } from "./recovery/recovering";
 export { RecoveryFiles } from "./recovery/recovery-files";
 export { LostState } from "./recovery/lost-state";
+export { fenceResource } from "./fence/fence";
 export { notifyResource } from "./notify/notify";
 export { roleResource } from "./role/role";
 export { JobWaits } from "./service/job-waits";

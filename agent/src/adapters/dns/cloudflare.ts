@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { ZoneTerms } from "../../model/dns";
 import { canonicalAddress } from "../../model/node/public-addresses";
 import { type DnsZone, type RecordSet, type SetChange, ZoneError } from "../../ports/dns-zone";
-import { type Answer, PacedApi } from "./paced-api";
+import { type Answer, PacedApi } from "../http/paced-api";
 import { differenceOf, keyOf, refuseLarger, setsOf } from "./record-sets";
 
 const perPage = 1000;
@@ -49,7 +49,7 @@ export class CloudflareZone implements DnsZone {
     private readonly token: string,
     origin = "https://api.cloudflare.com",
   ) {
-    this.api = new PacedApi(new URL(origin));
+    this.api = new PacedApi(new URL(origin), ZoneError);
   }
 
   async read(): Promise<RecordSet[]> {

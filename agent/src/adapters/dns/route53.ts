@@ -4,7 +4,7 @@ import { XMLParser } from "fast-xml-parser";
 import * as z from "zod";
 import type { ZoneTerms } from "../../model/dns";
 import { type DnsZone, type RecordSet, type SetChange, ZoneError } from "../../ports/dns-zone";
-import { type Answer, PacedApi } from "./paced-api";
+import { type Answer, PacedApi } from "../http/paced-api";
 import { refuseLarger, setsOf, type SingleRecord } from "./record-sets";
 
 const lists = ["ResourceRecordSet", "ResourceRecord"];
@@ -46,7 +46,7 @@ export class Route53Zone implements DnsZone {
     private readonly secret: string,
     origin = "https://route53.amazonaws.com",
   ) {
-    this.api = new PacedApi(new URL(origin));
+    this.api = new PacedApi(new URL(origin), ZoneError);
   }
 
   /** A page has at most 300 sets, and names the first set of the next one. */

@@ -3,7 +3,6 @@ import { type IncomingMessage, type OutgoingHttpHeaders, request as plain } from
 import { request as secure } from "node:https";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ZoneError } from "../../ports/dns-zone";
 
 const deadlineMs = 10_000;
 /** Cloudflare takes 1200 requests in five minutes, and Route 53 five in a second. */
@@ -26,9 +25,12 @@ export interface Answer {
 export class PacedApi {
   private nextMs = 0;
 
-  constructor(readonly origin: URL) {}
+  constructor(
+    readonly origin: URL,
+    private readonly Failure: new (message: string) => Error,
+  ) {}
 
-  /** Rejects with ZoneError if there is no answer. */
+  /** Rejects with `Failure` if there is no answer. */
   async ask({ method, path, headers, body }: Request): Promise<Answer> {
     const waitMs = Math.max(0, this.nextMs - performance.now());
     this.nextMs = performance.now() + waitMs + gapMs;
@@ -44,7 +46,7 @@ export class PacedApi {
       return { status: answer.statusCode ?? 0, text: await text(answer), retryAfterMs };
     } catch (error) {
       const why = signal.aborted ? `within ${deadlineMs / 1000} s` : `(${codeOf(error)})`;
-      throw new ZoneError(`${this.origin.host} does not answer ${why}`);
+      throw new this.Failure(`${this.origin.host} does not answer ${why}`);
     }
   }
 }

@@ -34,6 +34,7 @@ const task = { name: "x", image: "web:1", cpus: 1, memMiB: 32, env: { PASSWORD: 
 const bodies: ByRoute<object> = {
   putShutdown: { nodes: ["n1"] },
   putVoters: { names: ["n1"] },
+  putFence: { cloud: "hetzner", secret: "hunter2", servers: [{ node: "n1", id: "1" }] },
   putSurvival: { servers: 1 },
   putService: { ...task, provision: { secrets: { password: "hunter2" } } },
   putJob: task,

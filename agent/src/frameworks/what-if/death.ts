@@ -1,3 +1,4 @@
+import { formatDuration } from "../../contract/text/durations";
 import type { Effect, Thing } from "../../contract/what-if";
 import type { Volumes } from "../kit/volume-places";
 import type { Survey } from "./survey";
@@ -26,10 +27,17 @@ export function nodeWords(nodes: Iterable<string>): string {
 
 /**
  * The verdict for all that waits only for the word that its node is off, because two writers must never
- * exist. A person gives that word. Such a thing keeps the promise.
+ * exist. The cloud's fence gives that word, or else a person. Such a thing keeps the promise.
  */
-export function untilForgotten(nodes: Iterable<string>, reason: string): Verdict {
-  return { outcome: "down", reason, recovery: forgetCommand(nodes) };
+export function untilForgotten(
+  { survey, dead }: Death,
+  nodes: readonly string[],
+  reason: string,
+): Verdict {
+  const afterMs = survey.snapshot.fenceMsOf?.(nodes, dead);
+  if (afterMs === undefined) return { outcome: "down", reason, recovery: forgetCommand(nodes) };
+  const fenced = `the fence has ${nodeWords(nodes)} powered off after ${formatDuration(afterMs)}`;
+  return { outcome: "pauses", reason: `${reason}; ${fenced}` };
 }
 
 export function forgetCommand(nodes: Iterable<string>): string {

@@ -55,7 +55,7 @@ export function* effectsOnJobs(after: After): Steps<Effect[]> {
     const nodes = running.get(job.name)?.map(({ node }) => node);
     if (isUntouched && !nodes && death.hasMaster) continue;
     const verdict = death.hasMaster
-      ? (ofNextRun(job, after) ?? (nodes && ofRunning(job, nodes)))
+      ? (ofNextRun(job, after) ?? (nodes && ofRunning(job, nodes, death)))
       : ({ outcome: "down", reason: "no master starts its runs", cause: theMaster } as const);
     if (verdict) effects.push({ kind: "job", name: job.name, ...verdict });
     yield;
@@ -90,11 +90,11 @@ function ofNextRun(job: JobSpec, after: After): Verdict | undefined {
   };
 }
 
-function ofRunning({ name, mayRepeat }: JobSpec, nodes: readonly string[]): Verdict {
+function ofRunning({ name, mayRepeat }: JobSpec, nodes: readonly string[], death: Death): Verdict {
   const where = `its run on ${nodeWords(nodes)}`;
   if (mayRepeat) return { outcome: "pauses", reason: `${where} starts anew on another node` };
   return {
-    ...untilForgotten(nodes, `${where} must not run twice, so it waits`),
+    ...untilForgotten(death, nodes, `${where} must not run twice, so it waits`),
     mend: `set 'mayRepeat: true' on job '${name}', if it may run twice`,
   };
 }

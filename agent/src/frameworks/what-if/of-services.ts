@@ -38,7 +38,7 @@ export function effectOnService(fate: Fate, death: Death, newNode: Amounts): Eff
     .map(({ node }) => node)
     .filter((one) => death.dead.has(one));
   const one = { ...fate, thing, newNode, deadNodes, serves: staying.some(isReady) };
-  const verdict = death.hasMaster ? verdictOf(one) : withoutMaster(one);
+  const verdict = death.hasMaster ? verdictOf(one, death) : withoutMaster(one);
   const missing = spec.everywhere ? 0 : Math.max(0, leastOf(spec) - staying.length - moved.length);
   return {
     ...thing,
@@ -58,13 +58,13 @@ function withoutMaster({ spec, serves, lost }: Case): Verdict {
   return { outcome: "unknown", reason };
 }
 
-function verdictOf(one: Case): Verdict {
+function verdictOf(one: Case, death: Death): Verdict {
   const { spec, lost, movedLater, deadNodes } = one;
   if (one.refused) return ofUnplaced(one, one.refused);
   if (lost.some((instance) => isResident(spec, instance))) return ofDockerVolume(one);
   if (movedLater.length > 0 && !one.serves) {
     const reason = `it starts on ${nodeWords(movedLater)} when ${nodeWords(deadNodes)} is known to be off`;
-    return untilForgotten(deadNodes, reason);
+    return untilForgotten(death, deadNodes, reason);
   }
   if (one.waiting > 0) return ofMembers(one);
   if (lost.length === 0 && !one.serves)

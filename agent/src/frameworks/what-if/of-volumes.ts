@@ -43,9 +43,7 @@ function verdictOf(volume: Volume, death: Death): Verdict | undefined {
   if (homes.length > 0) {
     if (volume.members > 1 || volume.essential === false) return ofReplicated(volume, homes, death);
     const standby = livingStandby(survey.snapshot, volume.name, dead);
-    return standby
-      ? ofStandby(volume, homes, survey.snapshot)
-      : ofOnlyCopy(volume, homes, survey.snapshot);
+    return standby ? ofStandby(volume, homes, death) : ofOnlyCopy(volume, homes, survey.snapshot);
   }
   const [first] = volume.states;
   if (volume.members === 1 && first && !first.copy && !first.fresh)
@@ -61,7 +59,8 @@ function ofSharedStorage({ states }: Volume, dead: ReadonlySet<string>): Verdict
   return { outcome: "pauses", reason };
 }
 
-function ofStandby({ name }: Volume, homes: readonly string[], snapshot: Snapshot): Verdict {
+function ofStandby({ name }: Volume, homes: readonly string[], death: Death): Verdict {
+  const { snapshot } = death.survey;
   const { copy, everyMs = 0, slowed, failure, isOld } = snapshot.standbys.get(name) ?? {};
   // The death may come just before the next update ends.
   const ageMs = Math.max(snapshot.atMs - (copy?.atMs ?? 0), 2 * everyMs);
@@ -70,7 +69,7 @@ function ofStandby({ name }: Volume, homes: readonly string[], snapshot: Snapsho
     : slowed && `updated less often (${slowed})`;
   const reason = `its standby copy on ${copy?.node ?? ""} takes over when ${nodeWords(homes)} is known to be off`;
   return {
-    ...untilForgotten(homes, remark ? `${reason}, but it is ${remark}` : reason),
+    ...untilForgotten(death, homes, remark ? `${reason}, but it is ${remark}` : reason),
     loss: { kind: "since-standby", ageMs },
     ...(isOld && {
       mend: `do what 'covey problems' says of volume '${name}'`,

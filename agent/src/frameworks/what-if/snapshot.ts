@@ -28,6 +28,8 @@ export interface Snapshot extends Offices {
   readonly backupsMs: ReadonlyMap<string, number>;
   /** By the reference of an own image: the nodes that keep it. */
   readonly imageHolders: ReadonlyMap<string, readonly string[]>;
+  /** The time after which the cloud's fence would forget these nodes. undefined: a person must. */
+  readonly fenceMsOf?: (nodes: readonly string[], dead: ReadonlySet<string>) => number | undefined;
   /** By domain: its addresses in public DNS, as far as the master has got an answer. */
   readonly addresses: ReadonlyMap<string, readonly DomainAddress[]>;
 }

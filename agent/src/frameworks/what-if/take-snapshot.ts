@@ -20,6 +20,7 @@ export interface Sources {
   readonly volumeViews: () => readonly VolumeView[];
   readonly holdersOf: (image: string) => readonly string[] | undefined;
   readonly addressesOf: (domain: string) => readonly DomainAddress[] | undefined;
+  readonly fence: () => NonNullable<Snapshot["fenceMsOf"]>;
 }
 
 /** Copies in one turn all that changes in place. Definitions never do, so it shares them. */
@@ -48,6 +49,7 @@ export function takeSnapshot(host: FrameworkHost, master: MasterAccess, from: So
     standbys: known(views.keys(), (name) => views.get(name)?.members[0]?.standby),
     backupsMs: known(views.keys(), (name) => views.get(name)?.lastBackupMs),
     imageHolders: known(images, from.holdersOf),
+    fenceMsOf: from.fence(),
     addresses: known(domains, from.addressesOf),
   };
 }

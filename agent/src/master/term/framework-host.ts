@@ -33,6 +33,7 @@ interface World {
   readonly notifier: Notifier;
   members(): readonly Member[];
   offices(): Offices;
+  forget(node: string): Promise<void>;
 }
 
 /** The master as the built-in framework of this name sees it. */
@@ -97,6 +98,11 @@ function accessOf(term: Term, world: World): MasterAccess {
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
     isLost: (name) => kernel.isLost(name),
     offices: () => world.offices(),
+    forget: async (node) => {
+      // The world would act in a later term too.
+      await term.writer.settled();
+      await world.forget(node);
+    },
     reserve: (node, change) => term.reservations.change(node, change),
   };
 }

@@ -49,6 +49,7 @@ export interface TermWorld {
   lastDesired(): DesiredState;
   members(): readonly Member[];
   offices(): Offices;
+  forget(node: string): Promise<void>;
   /** Whether the lease is valid right now. */
   mayAct(): boolean;
 }

@@ -33,7 +33,7 @@ export interface Parts {
   readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul" | "consulVersion">;
   readonly adapters: Omit<
     FrameworkAdapters,
-    "catalog" | "authority" | "resolver" | "alerts" | "dns"
+    "catalog" | "authority" | "resolver" | "alerts" | "dns" | "openCloud"
   >;
 }
 

@@ -10,7 +10,7 @@ import { attributes, isUnknown, PluginError, types, withProviderData } from "../
 import type { DeferrableContext, Model, PlanModel } from "../../plugin";
 import { accessOf } from "../cluster-client";
 import { plannedId } from "../declared";
-import { type DeclaredResource, declaredOperations } from "../declared-resource";
+import { type DeclaredResource, singleOperations } from "../declared-resource";
 import { attributesOf } from "../defined/attributes";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
@@ -62,12 +62,6 @@ const setting: DeclaredResource<number, Named> = {
   imported: (servers, place) => ({ ...place, servers, nodes: null }),
 };
 
-const operations = declaredOperations(setting);
-
-function unnamed({ name: _name, ...model }: Named): SurvivalModel {
-  return model;
-}
-
 /** The resource `covey_survival`. It is no part of `covey_cluster`, which is planned before all else. */
 export const survivalResource = withProviderData<ProviderData>().resource({
   type: "covey_survival",
@@ -83,18 +77,7 @@ export const survivalResource = withProviderData<ProviderData>().resource({
     if (planned.servers === 1) await refuseBreaking(context, planned, prior);
     return { ...planned, id: plannedId({ ...planned, name }) };
   },
-  create: async (context, plan) => unnamed(await operations.create(context, { ...plan, name })),
-  update: async (context, plan, state) =>
-    unnamed(await operations.update(context, { ...plan, name }, { ...state, name })),
-  async read(context, state) {
-    const found = await operations.read(context, { ...state, name });
-    return found && unnamed(found);
-  },
-  delete: (context, state) => operations.delete(context, { ...state, name }),
-  async import(context) {
-    const found = await operations.import(context, name);
-    return found && unnamed(found);
-  },
+  ...singleOperations(name, setting),
 });
 
 async function refuseBreaking(
