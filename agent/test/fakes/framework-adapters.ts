@@ -22,6 +22,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   },
   resolver: { resolve: absent },
   dns: { cluster: "test", openZone: () => ({ read: absent, change: absent }) },
+  openCloud: () => ({ find: absent, powerOff: absent, tryPowerOff: absent }),
   orderVolume: absent,
   importCalls: { offer: absent, send: absent },
   askMember: absent,

@@ -18,6 +18,7 @@ import {
   roleResource,
   serviceResource,
   survivalResource,
+  fenceResource,
   volumeResource,
   backupResource,
   Contacts,
@@ -146,6 +147,7 @@ export class Driver {
           notifyResource,
           serviceResource,
           survivalResource,
+          fenceResource,
           volumeResource,
           backupResource,
         ].map((resource) =>

@@ -49,7 +49,7 @@ const verdicts = {
     putShutdown cancelShutdown transferMaster putVoters rotateKeys buildImage backup putRepository
     deleteRepository backups backUp downloadBackup uploadBackup planRestore restore resumeRestoredJobs
     whyFramework supply teardown role putRole deleteRole principals digestKey putPrincipal deletePrincipal
-    network putSurvival deleteSurvival`),
+    network putSurvival deleteSurvival fence putFence deleteFence`),
   /** Simulated agents lack these parts, so `api/http/scopes.test.ts` has them. */
   apart: words("secrets putSecrets selfTest putPiece requests"),
   /** A test below has it. */
@@ -72,6 +72,7 @@ function inputsOf(scope: string, name: string): Record<string, object | string> 
     backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },
     startOneOff: { command: ["sh"], key: "k" },
     putOwner: { id: "thief", stack: "thief" },
+    putFence: { cloud: "hetzner", secret: "s", servers: [{ node: "n1", id: "1" }] },
     putSurvival: { servers: 0 },
     putVoters: { names: ["n1"] },
     putShutdown: { nodes: ["n1"] },
