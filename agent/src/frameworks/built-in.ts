@@ -80,25 +80,25 @@ export interface FrameworkAdapters {
   readonly backups: BackupsWorld;
 }
 
+type ImageUsers = ConstructorParameters<typeof ImagesFramework>[2];
+
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
 export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
   const { catalog, askMember, askSelfTest, askFolders } = adapters;
   return (hostOf) => {
-    const users = () => [services, jobs, volumes];
-    const imagesHost = hostOf(imagesFramework.name);
-    const images: ImagesFramework = new ImagesFramework(imagesHost, adapters.images, users);
+    const users: ImageUsers = () => [services, jobs, volumes];
+    const images = new ImagesFramework(hostOf(imagesFramework.name), adapters.images, users);
     const servicesHost = hostOf(servicesFramework.name);
     const facts = factsOf(servicesHost, {
       explainImage: (image, node) => images.explain(image, node),
       heldOn: (node) => jobs.heldOn(node),
     });
     const dns = new DnsFramework(hostOf(dnsFramework.name), adapters, () => services);
-    const certificates = new CertificatesFramework(
-      // Version 0.2.0 stored certificates among the records of services.
-      { ...hostOf(certificatesFramework.name), records: servicesHost.records },
-      adapters,
-      { services: () => services, changed: () => domains.changed(), dns },
-    );
+    const certificates = new CertificatesFramework(certificatesHost(hostOf), adapters, {
+      services: () => services,
+      changed: () => domains.changed(),
+      dns,
+    });
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
       ...{ catalog, askMember, askSelfTest, askFolders },
       certificates,
@@ -143,6 +143,11 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [fenceFramework.name, fence],
     ]);
   };
+}
+
+/** Version 0.2.0 stored certificates among the records of services. */
+function certificatesHost(hostOf: (name: string) => FrameworkHost): FrameworkHost {
+  return { ...hostOf(certificatesFramework.name), records: hostOf(servicesFramework.name).records };
 }
 
 function forServices(domains: () => DomainsFramework): NonNullable<ServicesWorld["domains"]> {

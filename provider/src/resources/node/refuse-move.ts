@@ -21,6 +21,8 @@ export interface Move {
   readonly renamed: string;
 }
 
+type PlacedMove = Move & { readonly place: Place };
+
 /** Whether the existing installation is in another place, so that it must be removed first. */
 export function isMoved(plan: Place, state: NodeModel): boolean {
   return (
@@ -60,10 +62,13 @@ export async function refuseHarmfulMove(
       `The new address of node '${state.name}' restarts its tasks`,
       "The node keeps its data. Requests fail until the tasks run again.",
     );
-  const isNewServer = getsNewServer(config, state);
-  const lost = move || isNewServer ? await lostServersOf(context, state) : undefined;
-  if (isNewServer) lost?.replaced.add(state.name);
-  if (!move || !lost) return;
+  if (getsNewServer(config, state)) (await lostServersOf(context, state))?.replaced.add(state.name);
+  if (move) await judge(context, move, state);
+}
+
+async function judge(context: Context, move: PlacedMove, state: NodeModel): Promise<void> {
+  const lost = await lostServersOf(context, state);
+  if (!lost) return;
   const harm = harmOf(move, lost);
   const isSameNode = move.renamed === move.node;
   const mayStay = isSameNode && hasOnlyNewSshAddress(move.place, state);
@@ -79,7 +84,7 @@ function isReaddressed({ address, cluster }: NodePlan, state: NodeModel): boolea
 }
 
 /** undefined: the node stays, its place is not known yet, or its whole cluster is replaced. */
-function moveOf(plan: NodePlan, state: NodeModel): (Move & { readonly place: Place }) | undefined {
+function moveOf(plan: NodePlan, state: NodeModel): PlacedMove | undefined {
   const { name, cluster, address, data_dir, docker_socket } = plan;
   if (isUnknown(name) || isUnknown(cluster) || isOfOtherCluster(cluster, state)) return undefined;
   if (isUnknown(address) || isUnknown(data_dir) || isUnknown(docker_socket)) return undefined;

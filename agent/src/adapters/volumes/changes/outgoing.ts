@@ -131,7 +131,7 @@ async function freeze(sources: readonly Source[], round: string, still: Still): 
       throw new Error(`an update would pause its tasks for over ${pauseMaxMs / 1000} s: ${wayOut}`);
     for (const end of ends) if (end.status === "rejected") throw end.reason;
   };
-  const snapshots = sources.filter(({ form }) => forms[form].snapshot);
+  const snapshots = sources.filter(({ form }) => "snapshot" in forms[form]);
   await (sources.length === 1 && snapshots.length === 1 ? all() : still(all));
   for (const work of snapshots.map(({ folder }) => workOf(folder, round)))
     await setAside(work, join(work, "snapshot"));
