@@ -360,6 +360,7 @@ const layers = {
     "project-files.ts": { may: [], node: true },
     "local-state.ts": { may: ["engine.ts"], node: true },
     members: { may: ["*"], node: true },
+    clouds: { may: ["*", "engine.ts", "generated", "project-files.ts"], node: true },
     // A system imports only what users can: the kit, and the engine's package.
     systems: { may: ["kit.ts", "engine.ts"], node: true },
     "*": {
@@ -373,6 +374,7 @@ const layers = {
         "image.ts",
         "scope-name.ts",
         "uses.ts",
+        "clouds",
         "members",
         "systems",
       ],

@@ -1,3 +1,5 @@
+import type { Cloud } from "./clouds/cloud";
+import { type Server, type ServerOptions, Servers } from "./clouds/servers";
 import { type ClusterBackup, declareBackup } from "./cluster-backup";
 import { dependOn } from "./depend-on";
 import { DeployTarget, idOf } from "./deploy-target";
@@ -169,6 +171,7 @@ export class Cluster extends DeployTarget {
   private readonly logs: Logs | undefined;
   private readonly prepare: ClusterProps["prepare"];
   private readonly isNetworkTrusted: boolean;
+  private rented: Servers | undefined;
   private readonly allRoles: Role[] = [];
   private readonly allFrameworks: Framework[] = [];
 
@@ -209,6 +212,11 @@ export class Cluster extends DeployTarget {
   /** A copy. `addNode` adds to the list. */
   get nodes(): readonly Node[] {
     return [...this.allNodes];
+  }
+
+  /** A copy. `addServers` adds to the list. */
+  get servers(): readonly Server[] {
+    return [...(this.rented?.all ?? [])];
   }
 
   /** Whether services and jobs run on the cluster network. It follows the nodes that were added so far. */
@@ -279,6 +287,21 @@ export class Cluster extends DeployTarget {
     options: Written<NodeOptions, Text> = {},
   ): readonly Node[] {
     return numbered(prefix, hosts).map(([name, host]) => this.addNode(name, host, options));
+  }
+
+  /**
+   * Rents a server for each number, with a private network and a firewall, and adds it as the node
+   * `PREFIX-NUMBER`. A server never changes. To replace one, give it a new number.
+   * @throws Error if a number is malformed or taken, or an earlier call has another cloud or network
+   */
+  addServers<Text extends string>(
+    prefix: string,
+    cloud: Cloud,
+    written: Written<ServerOptions, Text>,
+  ): readonly Server[] {
+    const options = inFull<ServerOptions>(`addServers('${prefix}')`, written, nodeUnits);
+    this.rented ??= new Servers(this, cloud);
+    return this.rented.add(prefix, cloud, options);
   }
 
   override addService<Text extends string>(

@@ -4,6 +4,9 @@
  */
 export { ExistingCluster } from "./existing-cluster";
 export type { ExistingClusterProps } from "./existing-cluster";
+export { Cloud } from "./clouds/cloud";
+export type { AwsProps, CloudProps, HetznerProps, OpenPort } from "./clouds/props";
+export type { Server, ServerOptions } from "./clouds/servers";
 export { Cluster } from "./cluster";
 export type { ClusterProps, ExternalConsul } from "./cluster";
 export type { ClusterBackup } from "./cluster-backup";

@@ -1,6 +1,7 @@
 import { Aspects, TerraformProvider, TerraformStack } from "./engine";
 import type { IConstruct } from "./engine";
 import { bringProvider } from "./bring-provider";
+import { declareCloudProviders } from "./clouds/providers";
 import { declareDomains } from "./declared-domains";
 import { CoveyProvider } from "./generated/provider";
 import { declareMoves } from "./moves";
@@ -22,7 +23,9 @@ export function declareProvider(scope: IConstruct): void {
   Aspects.of(stack).add({
     visit: (node) => {
       if (node !== stack) return;
-      declareDomains(stack, declaredIn(stack) ?? new CoveyProvider(stack, "covey"));
+      const provider = declaredIn(stack) ?? new CoveyProvider(stack, "covey");
+      declareDomains(stack, provider);
+      declareCloudProviders(stack, provider);
       declareMoves(stack);
       keepRenamedImages(stack);
     },

@@ -94,6 +94,11 @@ export const provider = withProviderData<ProviderData>().provider({
         description:
           "The `access_key` of a cluster, used to import services; or a key from `covey principals key`, which also serves all resources whose `cluster` is just the cluster's name. Default: COVEY_ACCESS_KEY.",
       }),
+      after: attributes.list(types.string, {
+        optional: true,
+        description:
+          "An attribute of each machine that this configuration creates, such as its address. Terraform then removes no node before all new machines exist. The provider does not read the values. `addServers` sets it.",
+      }),
       domains: attributes.map(types.string, {
         optional: true,
         description:

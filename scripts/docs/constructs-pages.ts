@@ -10,6 +10,7 @@ const topics = [
     title: "cluster and nodes",
     files: /^(cluster|existing-cluster|scope\.ts|node|notify|host|ssh|role|framework)\b/,
   },
+  { page: "clouds.md", title: "servers in a cloud", files: /^clouds/ },
   { page: "volumes.md", title: "volumes", files: /^volume/ },
   { page: "load-balancer.md", title: "load balancers", files: /^(load-balancer|listener|dns\.)/ },
   { page: "systems.md", title: "data systems", files: /^(system|member)/ },

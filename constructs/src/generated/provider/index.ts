@@ -13,6 +13,10 @@ export interface CoveyProviderConfig {
   */
   readonly accessKey?: string;
   /**
+  * An attribute of each machine that this configuration creates, such as its address. Terraform then removes no node before all new machines exist. The provider does not read the values. `addServers` sets it.
+  */
+  readonly after?: string[];
+  /**
   * The service of each domain in this configuration, as `{ "example.org/blog" = "blog" }`. Terraform may remove a renamed service long before it shows the provider the new one. With this, the old one serves until then. Covey's constructs set it.
   */
   readonly domains?: { [key: string]: string };
@@ -72,6 +76,7 @@ export class CoveyProvider extends cdktf.TerraformProvider {
       terraformProviderSource: 'registry.terraform.io/covey/covey'
     });
     this._accessKey = config.accessKey;
+    this._after = config.after;
     this._domains = config.domains;
     this._through = config.through;
     this._alias = config.alias;
@@ -95,6 +100,22 @@ export class CoveyProvider extends cdktf.TerraformProvider {
   // Temporarily expose input value. Use with caution.
   public get accessKeyInput() {
     return this._accessKey;
+  }
+
+  // after - computed: false, optional: true, required: false
+  private _after?: string[];
+  public get after() {
+    return this._after;
+  }
+  public set after(value: string[] | undefined) {
+    this._after = value;
+  }
+  public resetAfter() {
+    this._after = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get afterInput() {
+    return this._after;
   }
 
   // domains - computed: false, optional: true, required: false
@@ -152,6 +173,7 @@ export class CoveyProvider extends cdktf.TerraformProvider {
   protected synthesizeAttributes(): { [name: string]: any } {
     return {
       access_key: cdktf.stringToTerraform(this._accessKey),
+      after: cdktf.listMapper(cdktf.stringToTerraform, false)(this._after),
       domains: cdktf.hashMapper(cdktf.stringToTerraform)(this._domains),
       through: cdktf.stringToTerraform(this._through),
       alias: cdktf.stringToTerraform(this._alias),
@@ -165,6 +187,12 @@ export class CoveyProvider extends cdktf.TerraformProvider {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      after: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._after),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       domains: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._domains),
