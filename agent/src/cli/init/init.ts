@@ -7,11 +7,13 @@ import { upwards } from "../look";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
 import { findAddresses } from "./addresses/find-addresses";
+import { type CloudOptions, cloudOf } from "./cloud";
 import { composeFolderOf, type ImportCompose } from "./compose-project";
 import { findMachine } from "./find-machine";
 import { refuseTwins } from "./machine";
 import { planProject, type Plan } from "./plan";
 import { networkInProgram } from "./plan-program";
+import { hasServers } from "./program";
 import type { Surroundings } from "./surroundings";
 import type { Engine } from "./toolchain";
 import type { Workbench } from "./workbench";
@@ -23,7 +25,7 @@ interface World {
   readonly fail: (error: unknown, terminal: Terminal) => never;
 }
 
-interface InitOptions {
+interface InitOptions extends CloudOptions {
   readonly engine?: Engine;
   readonly install: boolean;
   readonly domain?: string;
@@ -41,6 +43,15 @@ export function registerInit(command: Command, world: World): void {
         "the CDK engine; default: the project's, or else cdktn",
       ).choices(["cdktf", "cdktn"]),
     )
+    .addOption(
+      new Option("--cloud <name>", "rent three servers there, in place of hosts").choices([
+        "aws",
+        "hetzner",
+      ]),
+    )
+    .option("--region <name>", "with --cloud: the region of AWS, or the location of Hetzner")
+    .option("--type <name>", "with --cloud: the type of the servers")
+    .option("--ssh-key <file>", "with --cloud: your public key; default: the one in ~/.ssh")
     .option("--domain <name>", "serve the web service by HTTPS at this domain")
     .option("--backup <repository>", "back up all data there, such as s3:HOST/BUCKET", repositoryIn)
     .addOption(
@@ -62,14 +73,17 @@ export function registerInit(command: Command, world: World): void {
 
 async function init(
   hosts: readonly string[],
-  { engine, install: installs, domain, backup, compose, acceptNewHostKeys = false }: InitOptions,
+  options: InitOptions,
   { terminal, workbench, importCompose }: World,
 ): Promise<void> {
+  const { engine, install: installs, domain, backup, compose, acceptNewHostKeys = false } = options;
   const { folder, out } = terminal;
   if (workbench.system === "win32")
     throw new UsageError(
       "Covey does not deploy from Windows itself. Use WSL: run 'wsl --install', install Node.js and Terraform or OpenTofu there, and run covey init in its shell",
     );
+  const read = (path: string): string | undefined => readIfThere(path, terminal);
+  const cloud = cloudOf(options, hosts, { folder, home: terminal.env["HOME"], read });
   const logins = await Promise.all(hosts.map((host) => findMachine(host, terminal, workbench)));
   if (logins.length > 0) out("asking the machines for their addresses\n");
   const asking = { ...workbench, acceptsNewKeys: acceptNewHostKeys };
@@ -80,12 +94,13 @@ async function init(
     compose === true
       ? await importCompose(
           composeFolderOf(around),
-          networkInProgram(around) ?? machines.length > 0,
+          networkInProgram(around) ?? hasServers({ machines, cloud }),
         )
       : undefined;
   const plan = planProject(around, {
     compose: imported,
     machines,
+    cloud,
     engine,
     installs,
     domain,

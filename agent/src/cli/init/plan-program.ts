@@ -3,6 +3,7 @@ import { wireguard } from "../../contract/index";
 import { backupVariables } from "../../contract/text/backup-prop";
 import { parseObject } from "../look";
 import { UsageError } from "../usage-error";
+import { notesOn, serversOf, titleOf } from "./cloud";
 import type { Machine } from "./machine";
 import type { Step, Surroundings } from "./surroundings";
 import {
@@ -27,13 +28,26 @@ export function planProgram(around: Surroundings, wish: Wish): Step & { readonly
   const file = fileOf(around);
   const text = file === undefined ? undefined : around.read(file);
   if (file !== undefined && text !== undefined && imports(text, "covey"))
-    return { file, files: {}, lines: compareHosts(file, text, wish.machines) };
-  const warnings = wish.machines.length === 0 ? checkLocalNodes(around) : portToOpen(wish);
+    return { file, files: {}, lines: compareNodes(file, text, wish) };
+  const warnings = onNodes(around, wish);
   const { files, lines } =
     file !== undefined && text === undefined
       ? { files: { [file]: programOf(wish) }, lines: [`wrote ${file}: ${describe(wish)}`] }
       : advise(file ?? "the program that cdktf.json runs", wish);
   return { file: file ?? "", files, lines: [...lines, ...warnings, ...onBackup(wish)] };
+}
+
+function onNodes(around: Surroundings, wish: Wish): string[] {
+  if (wish.cloud) return notesOn(wish.cloud);
+  return wish.machines.length === 0 ? checkLocalNodes(around) : portToOpen(wish);
+}
+
+function compareNodes(file: string, text: string, { cloud, machines }: Wish): string[] {
+  if (!cloud || text.includes(".addServers(")) return compareHosts(file, text, machines);
+  const code = serversOf(cloud).replaceAll(/^(?=.)/gm, "  ");
+  return [
+    `${file} is unchanged; if its cluster is not deployed yet, import Cloud from "covey", and write this in place of its nodes:\n\n${code}`,
+  ];
 }
 
 function onBackup(wish: Wish): string[] {
@@ -121,7 +135,8 @@ export function networkInProgram(around: Folder): boolean | undefined {
   const code = text.replace(/(?<=^|\s)(?:\/\/.*|\/\*[^]*?(?:\*\/|$))/g, "");
   const optsOut = /\b(?:firewall|encryption|network):\s*false\b|\btrustedNetwork:\s*true\b/;
   return (
-    /\bnetwork:\s*(?:true\b|\{)/.test(code) || (code.includes("Host.ssh(") && !optsOut.test(code))
+    /\bnetwork:\s*(?:true\b|\{)/.test(code) ||
+    (/Host\.ssh\(|\.addServers\(/.test(code) && !optsOut.test(code))
   );
 }
 
@@ -168,7 +183,8 @@ function portToOpen({ machines }: Wish): string[] {
 function describe(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
-  const where = wish.machines.length === 0 ? " on this machine" : "";
+  const local = wish.machines.length === 0 ? " on this machine" : "";
+  const where = wish.cloud ? ` at ${titleOf(wish.cloud)}` : local;
   const from = wish.app ? ` from ${wish.app.folder}/Dockerfile` : "";
   const services = wish.isCompose ? "the services of compose.ts" : `a web service${from}`;
   return `a cluster of ${nodes === 1 ? "one node" : `${nodes} nodes`}${where} and ${services}${remarkOn(nodes, voters)}`;

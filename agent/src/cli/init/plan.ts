@@ -1,5 +1,6 @@
 import { basename, join } from "node:path";
 import { UsageError } from "../usage-error";
+import type { CloudWish } from "./cloud";
 import { type ComposeProject, offerImport, planCompose } from "./compose-project";
 import { planIgnoreFile } from "./docker-ignore";
 import type { Machine } from "./machine";
@@ -14,8 +15,9 @@ import type { Step, Surroundings } from "./surroundings";
 import { engineRemarks, packageManagerOf, packagesOf, type Engine } from "./toolchain";
 
 export interface InitOptions {
-  /** Empty: three nodes on the machine that deploys. */
+  /** Empty: three nodes in `cloud`, or else on the machine that deploys. */
   readonly machines: readonly Machine[];
+  readonly cloud?: CloudWish | undefined;
   /** undefined: the project's engine, or else the one that fits this Node.js. */
   readonly engine: Engine | undefined;
   readonly installs: boolean;
@@ -53,6 +55,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     name,
     engine,
     machines: options.machines,
+    cloud: options.cloud,
     taken: around.addresses,
     domain: options.domain === undefined ? undefined : domainOf(options.domain),
     backup: options.backup,

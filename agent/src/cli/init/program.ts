@@ -3,6 +3,7 @@ import { defaultPorts } from "../../contract/index";
 import { backupLines } from "../../contract/text/backup-prop";
 import { isPrivateAddress } from "../../model/private-address";
 import { keepingMounts } from "../../model/task/image-folders";
+import { type CloudWish, serversOf } from "./cloud";
 import type { Machine } from "./machine";
 import type { OwnApp } from "./own-app";
 import type { Engine } from "./toolchain";
@@ -12,8 +13,9 @@ export interface Wish {
   /** Name of the stack and the cluster: a DNS label. */
   readonly name: string;
   readonly engine: Engine;
-  /** Empty: three nodes on the machine that deploys. */
+  /** Empty: three nodes in `cloud`, or else on the machine that deploys. */
   readonly machines: readonly Machine[];
+  readonly cloud?: CloudWish | undefined;
   /** Addresses in use on the machine that deploys, for example by nodes of other clusters. */
   readonly taken: readonly string[];
   /** The web service is served by HTTPS there. */
@@ -35,6 +37,10 @@ export function votersAmong(nodes: number): number {
 
 export function nodesOf({ machines }: Wish): number {
   return machines.length === 0 ? localNodes : machines.length;
+}
+
+export function hasServers({ machines, cloud }: Pick<Wish, "machines" | "cloud">): boolean {
+  return machines.length > 0 || cloud !== undefined;
 }
 
 /** The complete main.ts. */
@@ -61,12 +67,14 @@ function composeImportOf({ isCompose }: Wish): string {
 
 function importsOf(wish: Wish): string {
   const secret = backupOf(wish).length > 0 ? ", secretVariable" : "";
-  return `import { Cluster, Host${wish.app ? ", Image" : ""}${secret} } from "covey";\n`;
+  const nodes = wish.cloud ? "Cloud, Cluster" : "Cluster, Host";
+  return `import { ${nodes}${wish.app ? ", Image" : ""}${secret} } from "covey";\n`;
 }
 
 /** Whether the program keeps data on servers, whose deploy needs a backup. */
-export function lacksBackup({ backup, machines, app, isCompose }: Wish): boolean {
-  return backup === undefined && machines.length > 0 && (isCompose === true || !!app?.kept.length);
+export function lacksBackup(wish: Wish): boolean {
+  const { backup, app, isCompose } = wish;
+  return backup === undefined && hasServers(wish) && (isCompose === true || !!app?.kept.length);
 }
 
 function backupOf(wish: Wish): string[] {
@@ -80,19 +88,23 @@ function clusterOf(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
   // Other machines cannot reach the addresses of local nodes.
-  const trust = wish.isCompose && wish.machines.length === 0 ? ", trustedNetwork: true" : "";
+  const trust = wish.isCompose && !hasServers(wish) ? ", trustedNetwork: true" : "";
   const [first, backup] = [`voters: ${voters}${trust}`, backupOf(wish)];
   const props =
     backup.length === 0 ? ` ${first} ` : `\n  ${[`${first},`, ...backup].join("\n  ")}\n`;
   return `// ${survival(voters)}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, {${props}});
-// The numbers name the nodes. When you take a host out, leave the others their numbers.
+${wish.cloud ? serversOf(wish.cloud) : nodeListOf(wish)}
+${wish.isCompose ? "addServices(cluster);\n" : webOf(wish, nodes)}`;
+}
+
+function nodeListOf(wish: Wish): string {
+  return `// The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
 ${hostsOf(wish)
   .map((host, index) => `  ${index + 1}: ${host},${doubtOn(wish.machines[index])}\n`)
   .join("")}});
-
-${wish.isCompose ? "addServices(cluster);\n" : webOf(wish, nodes)}`;
+`;
 }
 
 function doubtOn(machine: Machine | undefined): string {
@@ -175,7 +187,7 @@ function freeAddresses({ taken }: Wish): string[] {
 /** The console at the first node of the generated program; undefined: it may need a tunnel. */
 export function consoleOf(wish: Wish): string | undefined {
   const [first] = wish.machines;
-  if (first && !isInOwnNetwork(first)) return undefined;
+  if (wish.cloud || (first && !isInOwnNetwork(first))) return undefined;
   const address = first?.address ?? freeAddresses(wish)[0] ?? localAddress(0);
   return `https://${address}:${defaultPorts.api}${consolePaths.page}`;
 }
