@@ -21,7 +21,8 @@ type Listing =
   | "services"
   | "status"
   | "tasks"
-  | "volumes";
+  | "volumes"
+  | "voters";
 type Views = {
   [Call in Listing | "serviceHistory" | "volume"]: Awaited<ReturnType<ApiClient[Call]>>;
 };

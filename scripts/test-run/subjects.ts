@@ -37,6 +37,7 @@ export const subjects: readonly Subject[] = [
     tests: "removed-node",
   },
   { sources: agent("adapters/dns/ adapters/http/"), tests: "dns-providers" },
+  { sources: [...below("constructs", "clouds/"), "scripts/lab/aws/"], tests: "aws-servers" },
   {
     sources: [
       ...agent("adapters/dns/ adapters/acme/ frameworks/dns/ frameworks/certificates/ cli/power/"),
