@@ -13,6 +13,9 @@ const withTerraform = terraformAvailable() ? describe : describe.skip;
 const guides = join(repository, "docs/guides");
 const pages = readdirSync(guides).filter((name) => name.endsWith(".md"));
 
+/** Its plan needs a cloud. The long test `aws-servers` has one. */
+const ofClouds = "clouds.md";
+
 /** The block that follows the title and one paragraph. */
 function exampleOf(page: string): string {
   const text = readFileSync(join(guides, page), "utf8");
@@ -47,6 +50,7 @@ withTerraform("the first example", () => {
       name,
       folder,
       program: programWith(exampleOf(name)),
+      isForeign: name === ofClouds,
     }));
     checked = await checkPrograms(programs, { plan: true });
   }, 300_000);
@@ -59,6 +63,8 @@ withTerraform("the first example", () => {
     const result = checked.find(({ name }) => name === page);
     // The frame around the example is not formatted. `npm run check` covers the page's format.
     expect(result?.errors.filter((error) => !error.startsWith("Prettier"))).toEqual([]);
-    expect(result?.planned).toHaveProperty("covey_service.web");
+    expect(page === ofClouds ? result?.resources : result?.planned).toHaveProperty(
+      "covey_service.web",
+    );
   });
 });

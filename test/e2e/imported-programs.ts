@@ -16,6 +16,8 @@ export interface ProgramToCheck {
   readonly folder?: string;
   /** Values of its variables for the plan. The others get a made-up one. */
   readonly values?: Readonly<Record<string, string>>;
+  /** It needs other providers than Covey's, so it gets no plan. */
+  readonly isForeign?: boolean;
 }
 
 type Attributes = Record<string, unknown>;
@@ -122,8 +124,8 @@ async function planAll(
   checked: readonly CheckedProgram[],
 ): Promise<void> {
   const modules = new Map<number, Attributes>();
-  for (const [index, { config, values }] of programs.entries()) {
-    if (!config) continue;
+  for (const [index, { config, values, isForeign }] of programs.entries()) {
+    if (!config || isForeign) continue;
     const { resource, data, variable } = config;
     mkdirSync(join(work, `p${index}`));
     const file = join(work, `p${index}/main.tf.json`);
