@@ -172,14 +172,15 @@ export class MemberSet {
     );
   }
 
-  /** The props and the host by which a service or job of the system itself reaches a member. */
-  wayTo(member: string): {
+  /** The props and the host by which a service or job of the system itself reaches a member, or any that is ready. */
+  wayTo(member?: string): {
     readonly host: string;
     readonly props: Pick<ServiceProps, "network" | "links">;
   } {
     if (!this.#isIsolated)
       return { host: this.hostForClients(member), props: { network: "bridge" } };
-    return { host: "member", props: { links: { member: `${this.service.link}--${member}` } } };
+    const target = member === undefined ? this.service.link : `${this.service.link}--${member}`;
+    return { host: "member", props: { links: { member: target } } };
   }
 
   /** @throws Error if `passwords` has no such entry */

@@ -11,8 +11,9 @@ import type {
   Service,
   Usable,
 } from "../../kit";
+import { DatabaseNames } from "../app-database";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
-import { keeperName } from "./database/names";
+import { whyReserved } from "./database/names";
 import { defaultImageOf, type ImageProps, ownImageOf } from "./image/image";
 import { addUpgrade, versionOf, type VersionProps } from "./major-version/major-version";
 import { versionCheck } from "./minor-version/minor-version";
@@ -64,8 +65,7 @@ export class Postgres implements Usable {
   readonly urlQuery: string;
   readonly #set: MemberSet;
   readonly #server: DatabaseServer & { readonly props: PostgresProps };
-  /** The names of the databases, by those of their services. */
-  readonly #databases = new Map<string, string>();
+  readonly #databases: DatabaseNames;
 
   constructor(cluster: BasicGround, name: string, written: PostgresProps) {
     const props = {
@@ -82,6 +82,7 @@ export class Postgres implements Usable {
     );
     this.urlQuery = urlQueryOf(props.parameters);
     this.#server = { cluster, members: this.#set, props, port: this.port, urlQuery: this.urlQuery };
+    this.#databases = new DatabaseNames(this.#set, whyReserved);
     this.volume = this.#set.volume;
     this.service = this.#set.service;
     this.password = this.#set.password();
@@ -101,14 +102,7 @@ export class Postgres implements Usable {
    * @throws Error if the name is taken, or no database can have it
    */
   addDatabase(name: string, props: DatabaseProps = {}): Database {
-    const { title } = this.#set;
-    const keeper = keeperName(title, this.service.name, name);
-    const other = this.#databases.get(keeper);
-    if (other !== undefined)
-      throw new Error(
-        `${title} already has a database '${other}', so it cannot have '${name}'; names must differ in more than case, '_' and '-'`,
-      );
-    this.#databases.set(keeper, name);
+    this.#databases.take(name);
     return new Database(this.#server, name, props);
   }
 

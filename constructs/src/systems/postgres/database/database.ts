@@ -1,17 +1,12 @@
 import { join } from "node:path";
 import { Fn } from "../../../engine";
-import { checked, File, given, Health, isLate, loginInUrl, Size } from "../../../kit";
-import type {
-  BasicGround,
-  MemberProps,
-  MemberSet,
-  Service,
-  ServiceProps,
-  Usable,
-} from "../../../kit";
-import { checkedExtension, checkedLocale, keeperName } from "./names";
+import { File, given, isLate, loginInUrl } from "../../../kit";
+import type { MemberSet, Service, Usable } from "../../../kit";
+import { addKeeper, ownerPassword, whenReady } from "../../app-database";
+import type { OwnerProps, SqlServer } from "../../app-database";
+import { checkedExtension, checkedLocale } from "./names";
 
-export interface DatabaseProps {
+export interface DatabaseProps extends OwnerProps {
   /**
    * Extensions of the image, such as `pg_trgm`. One that you take off the list stays installed.
    * @default none
@@ -23,18 +18,10 @@ export interface DatabaseProps {
    * @default `C.UTF-8` for a new database, and its own for an existing one
    */
   readonly locale?: string;
-  /** The owner's password, in one line. @default generated from the cluster's seed */
-  readonly password?: string;
-  /** It may take the place of a database of another name, whose data it does not get. @default false */
-  readonly startEmpty?: boolean;
 }
 
 /** The PostgreSQL in which a database lies. */
-export interface DatabaseServer {
-  readonly cluster: BasicGround;
-  readonly members: MemberSet;
-  readonly props: MemberProps;
-  readonly port: number;
+export interface DatabaseServer extends SqlServer {
   readonly urlQuery: string;
 }
 
@@ -58,27 +45,32 @@ export class Database implements Usable {
     readonly name: string,
     props: DatabaseProps,
   ) {
-    const { cluster, members } = server;
-    const keeper = keeperName(members.title, members.service.name, name);
+    const { members } = server;
     const title = `${members.title}, database '${name}'`;
-    this.password = checked(
-      props.password ?? cluster.passwordFor(`postgres/${members.service.name}/database/${name}`),
-      (known) => /^[^\r\n]+$/.test(known),
-      () => new Error(`${title}: password must be one line that is not empty`),
-    );
-    const env = {
-      DATABASE: name,
-      EXTENSIONS: listed(title, props.extensions ?? []),
-      ...(props.locale !== undefined && { DATABASE_LOCALE: checkedLocale(title, props.locale) }),
-    };
-    const within = members.service.name;
-    const content = { kind: "database", name, within, ...given(props, "startEmpty") };
-    this.service = addKeeper(server, keeper, { env, content }, this.password);
+    this.password = ownerPassword(server, "postgres", name, props);
+    const primary = members.wayTo("primary");
+    const database = { name, password: this.password, ...given(props, "startEmpty") };
+    this.service = addKeeper(server, database, {
+      ...primary.props,
+      user: "postgres",
+      files: {
+        "/program": File.program(join(__dirname, "program")),
+        "/program/passwords.py": File.program(join(__dirname, "../program/passwords.py")),
+      },
+      env: {
+        EXTENSIONS: listed(title, props.extensions ?? []),
+        ...(props.locale !== undefined && { DATABASE_LOCALE: checkedLocale(title, props.locale) }),
+        PGHOST: primary.host,
+        PGPORT: `${server.port}`,
+        PGUSER: "postgres",
+      },
+      secrets: { "postgres-password": members.password() },
+    });
     this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
     this.urlQuery = server.urlQuery;
     this.#members = members;
-    this.link = this.#whenReady(`${members.service.name}--primary`);
+    this.link = whenReady(this.service, `${members.service.name}--primary`);
   }
 
   /** For `secretEnv` of a client: `{ DATABASE_URL: shop.url }`. It leads to the primary's name in DNS. */
@@ -88,7 +80,7 @@ export class Database implements Usable {
 
   /** As `url`, for a client that has the database under this name in its `links`. */
   urlAt(link: string): string {
-    return this.#urlOf(this.#whenReady(link));
+    return this.#urlOf(whenReady(this.service, link));
   }
 
   /** For `env` of a client: the variables that libpq reads. */
@@ -103,69 +95,12 @@ export class Database implements Usable {
   }
 
   get #host(): string {
-    return this.#whenReady(this.#members.hostForClients("primary"));
+    return whenReady(this.service, this.#members.hostForClients("primary"));
   }
 
   #urlOf(host: string): string {
     return `postgresql://${this.#login}@${host}:${this.#port}/${this.name}`;
   }
-
-  /** The same text with a reference to the service, so Terraform deploys a client after it. */
-  #whenReady(text: string): string {
-    return Fn.element([text, this.service.resource.name], 0) as string;
-  }
-}
-
-function addKeeper(
-  { cluster, members, props, port }: DatabaseServer,
-  name: string,
-  { env, content }: Required<Pick<ServiceProps, "env" | "content">>,
-  password: string,
-): Service {
-  const primary = members.wayTo("primary");
-  return cluster.addService(name, {
-    content,
-    ...primary.props,
-    image: members.service.runningImage,
-    ...given(props, "registryAuth", "constraints"),
-    // The members' nodes have the image already.
-    near: members.volume,
-    rebalance: false,
-    cpus: 0.01,
-    memory: Size.mebibytes(32),
-    container: {
-      entrypoint: ["sh", "/program/keep.sh"],
-      init: true,
-      user: "postgres",
-      workdir: "/",
-      ...given(props, "readOnlyRoot"),
-    },
-    files: {
-      "/program": File.program(join(__dirname, "program")),
-      "/program/passwords.py": File.program(join(__dirname, "../program/passwords.py")),
-    },
-    env: {
-      ...env,
-      MEMBERS_SERVICE: members.service.name,
-      PGHOST: primary.host,
-      PGPORT: `${port}`,
-      PGUSER: "postgres",
-    },
-    secrets: { password, "postgres-password": members.password() },
-    keepsFormer: ["password"],
-    readiness: Health.command(["test", "-e", "/dev/shm/ready"], {
-      intervalMs: 5000,
-      timeoutMs: 5000,
-    }),
-    problems: {
-      database: Health.command(["sh", "/program/check.sh"], {
-        intervalMs: 30_000,
-        // On a busy node, this small share of the processors may have to wait for long.
-        timeoutMs: 60_000,
-        minFailures: 2,
-      }),
-    },
-  });
 }
 
 /** Another order in the program changes nothing. */

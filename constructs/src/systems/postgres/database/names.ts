@@ -1,32 +1,11 @@
-import { checked, isLate } from "../../../kit";
+import { checked } from "../../../kit";
 
-const pattern = /^[A-Za-z]([\w-]*[A-Za-z0-9])?$/;
 const taken = /^(postgres|template[01]|public|none|pg_.*|replicator|rewinder)$/;
-const labelMost = 63;
 
-/**
- * The name of the service that keeps a database.
- * @param title PostgreSQL's, in messages
- * @throws Error if the database cannot have this name
- */
-export function keeperName(title: string, postgres: string, database: string): string {
-  const prefix = `${postgres}-database-`;
-  const why = whyNot(database, isLate(postgres) ? labelMost : labelMost - prefix.length);
-  if (why !== undefined) throw new Error(`${title}: the database's name '${database}' ${why}`);
-  // Two hyphens in a row would name a member in DNS.
-  return prefix + database.toLowerCase().replaceAll(/[_-]+/g, "-");
-}
-
-function whyNot(name: string, most: number): string | undefined {
-  if (isLate(name)) return "is known only at the deploy, but must be written out";
-  if (!pattern.test(name))
-    return "must have only A-Z, a-z, 0-9, '_' and '-', begin with a letter, and end with a letter or digit; it needs no quotes";
+export function whyReserved(name: string): string | undefined {
   if (name === "postgres")
     return "belongs to the superuser; choose another name, and copy the tables as docs/systems/postgres.md shows";
-  if (taken.test(name)) return "belongs to PostgreSQL or Patroni; choose another name";
-  if (name.length > most)
-    return `has ${name.length} characters, but beside this PostgreSQL's name ${most} is the most`;
-  return undefined;
+  return taken.test(name) ? "belongs to PostgreSQL or Patroni; choose another name" : undefined;
 }
 
 /** @throws Error if no extension can have this name */

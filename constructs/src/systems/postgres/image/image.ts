@@ -1,7 +1,8 @@
 /** The members' image: Covey's own recipe, or one of the user's. */
-import { join, relative } from "node:path";
-import { Image, isLate, type ServiceProps } from "../../../kit";
+import { join } from "node:path";
+import type { Image, ServiceProps } from "../../../kit";
 import { defaultImages, mendedPostgres } from "../../default-images";
+import { recipeImage } from "../../recipe-image";
 import { checkedMinor, upgradedImage } from "../minor-version/minor-version";
 import { inlined } from "../python";
 
@@ -42,16 +43,10 @@ export function defaultImageOf(
   const { versions } = mendedPostgres;
   const majors = versions.map((one) => Number.parseInt(one)).join(" ");
   return {
-    // With a relative path, the plan is the same in every clone of the project.
-    image: Image.build(relative(".", join(__dirname, "program/postgres")), {
-      // A late name is that of a scope, which puts it before the folder's.
-      ...(!isLate(name) && { name: `${name.slice(0, 54)}-postgres` }),
-      builder: "cluster",
-      args: {
-        BASE: base,
-        VERSIONS: versions.join(" "),
-        ...(minorVersion !== undefined && { MINOR_VERSION: checkedMinor(name, minorVersion) }),
-      },
+    image: recipeImage(name, join(__dirname, "program/postgres"), {
+      BASE: base,
+      VERSIONS: versions.join(" "),
+      ...(minorVersion !== undefined && { MINOR_VERSION: checkedMinor(name, minorVersion) }),
     }),
     ...former,
     mayChangeImage: [
