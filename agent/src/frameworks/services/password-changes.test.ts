@@ -106,6 +106,24 @@ it("brings no ended password back by a rollback of the server, or of a client wi
   expect(filesOf("app")).toEqual([`url=redis://default:${now}@cache`, `key=${old.toUpperCase()}`]);
 });
 
+it("brings no ended password back to a client that `uses` gives the password alone", async () => {
+  const app = (image: string, password: string) => {
+    const own = { image, links: { "db-password.uses.internal": "db" } };
+    return put(
+      "web",
+      { ...own, ...secrets({ DB_PASSWORD: password, OWN_PASSWORD: password }) },
+      60_000,
+    );
+  };
+  await app("one:1", "old: ü");
+  await db("new");
+  await app("one:2", "new");
+  await bench.cluster.settled(bench.services.rollbackService("web", undefined));
+  await bench.pass(60_000);
+  expect(bench.view("web").spec.image).toBe("one:1");
+  expect(filesOf("web")).toEqual(["DB_PASSWORD=new", "OWN_PASSWORD=old: ü"]);
+});
+
 it("keeps it for a client that is rolled back", async () => {
   await db("new");
   await put("web", client("new", { image: "web:2" }), 100);

@@ -19,6 +19,7 @@ export function withPasswordsOf(
   const isReplaced = (old: SecretFile, now: SecretFile): boolean => {
     if (present.keepsFormer?.includes(old.name))
       return !present.formerSecrets?.some(({ value }) => value === old.value);
+    if (isPasswordOfUses(earlier, old)) return live.has(now.value) && !live.has(old.value);
     const login = loginOf(earlier, old);
     return login === undefined ? isRotated(old, now, live) : login === loginOf(present, now);
   };
@@ -31,6 +32,12 @@ export function withPasswordsOf(
   // Instances of the earlier version have the dead password, so this is another.
   const { version: _version, ...rest } = earlier;
   return { ...rest, provision: { ...earlier.provision, secrets: renewed } };
+}
+
+/** `uses` can give a variable the password alone. Such a variable has a link of its name, as a URL's has. */
+function isPasswordOfUses({ links = {} }: ServiceSpec, { name, value }: SecretFile): boolean {
+  const link = `${name.toLowerCase().replaceAll("_", "-")}.uses.internal`;
+  return /pass|pwd/i.test(name) && Object.hasOwn(links, link) && !value.includes(link);
 }
 
 /** Whether the two differ only in a generated password, and only the present one works. */
