@@ -64,6 +64,12 @@ export type {
 } from "./systems/hadoop/yarn/application";
 export type { ContainerSizes, YarnProps } from "./systems/hadoop/yarn/props";
 export { Yarn } from "./systems/hadoop/yarn/yarn";
+export type { OwnerProps } from "./systems/app-database";
+export { MariaDbDatabase } from "./systems/mariadb/database";
+export type { ConnectionParts } from "./systems/mariadb/database";
+export { MariaDb } from "./systems/mariadb/mariadb";
+export type { MariaDbProps } from "./systems/mariadb/mariadb";
+export type { MariaDbSettings } from "./systems/mariadb/settings";
 export { Database } from "./systems/postgres/database/database";
 export type { DatabaseProps } from "./systems/postgres/database/database";
 export type {

@@ -4,6 +4,8 @@ import { Hdfs } from "./systems/hadoop/hdfs/hdfs";
 import type { HdfsProps } from "./systems/hadoop/hdfs/props";
 import type { YarnProps } from "./systems/hadoop/yarn/props";
 import { Yarn } from "./systems/hadoop/yarn/yarn";
+import { MariaDb } from "./systems/mariadb/mariadb";
+import type { MariaDbProps } from "./systems/mariadb/mariadb";
 import { Postgres } from "./systems/postgres/postgres";
 import type { PostgresProps } from "./systems/postgres/postgres";
 import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
@@ -53,6 +55,12 @@ export abstract class SystemTarget extends Construct {
       name,
       inFull<PostgresProps>(`PostgreSQL '${name}'`, props, postgresUnits),
     );
+  }
+
+  /** Adds MariaDB, which also serves MySQL's clients: a volume and a service, both with this name. */
+  addMariaDb<Text extends string>(name: string, props: Written<MariaDbProps, Text> = {}): MariaDb {
+    const title = `MariaDB '${name}'`;
+    return this.addSystem(MariaDb, name, inFull<MariaDbProps>(title, props, storeUnits));
   }
 
   /** Adds a cluster of RabbitMQ brokers. */

@@ -13,6 +13,7 @@ it("lists exactly the checks that the data systems declare", () => {
     (cluster, stack) => {
       const zookeeper = cluster.addZooKeeper("zookeeper");
       cluster.addCeph("ceph");
+      cluster.addMariaDb("mariadb").addDatabase("database");
       cluster.addPostgres("postgresql").addDatabase("database");
       cluster.addRabbitMQ("rabbitmq");
       cluster.addSpark("spark", { zookeeper });

@@ -93,6 +93,15 @@ export const systemProblems: readonly SystemProblem[] = [
     page: "systems/hdfs",
   },
   {
+    system: "MariaDB",
+    services: ["NAME-database-DATABASE"],
+    cause: "database",
+    meaning:
+      "SQL has dropped a declared database or its owner. As a warning: the database has tables in MyISAM.",
+    remedy: "Run the command that the message names. A dropped database returns empty.",
+    page: "systems/mariadb",
+  },
+  {
     system: "PostgreSQL",
     services: ["NAME"],
     cause: "version",

@@ -27,6 +27,7 @@ export interface DefaultImage extends Published {
 }
 
 const both = ["linux/amd64", "linux/arm64"];
+const debian = "debian:13.8-slim";
 
 const table = {
   ceph: {
@@ -64,9 +65,15 @@ const table = {
       },
     ],
   },
+  mariadb: {
+    usedBy: "MariaDB, as the base of its image",
+    image: debian,
+    platforms: both,
+    reviewed: "2027-01-05",
+  },
   postgres: {
     usedBy: "PostgreSQL, as the base of its image",
-    image: "debian:13.8-slim",
+    image: debian,
     platforms: both,
     reviewed: "2027-01-05",
     former: [
@@ -139,6 +146,9 @@ export const mendedPostgres = {
   versions: ["18.7", "17.12", "16.16", "15.20", "14.25"],
   reviewed: "2027-01-03",
 } as const;
+
+/** The least version of Debian's MariaDB that the recipe accepts. A higher one builds users' images again. */
+export const mendedMariaDb = "11.8.10";
 
 export type DefaultImageName = keyof typeof table;
 

@@ -13,6 +13,7 @@ function cephWithBucket(cluster: Cluster): Linkable {
 it.each<[string, (cluster: Cluster) => Linkable, string]>([
   ["a service", (on) => on.addService("it", { image: "redis:8", port: 6379 }), "it"],
   ["PostgreSQL", (on) => on.addPostgres("it"), "it--primary"],
+  ["MariaDB", (on) => on.addMariaDb("it"), "it"],
   ["RabbitMQ", (on) => on.addRabbitMQ("it"), "it"],
   ["Valkey", (on) => on.addValkey("it"), "it--primary"],
   ["ZooKeeper", (on) => on.addZooKeeper("it"), "it"],

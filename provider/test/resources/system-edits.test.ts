@@ -104,6 +104,7 @@ const own = { kind: "own", image, members: { default: 3, most: 3 }, dataAt: "/da
 
 const systems: Record<string, (cluster: Cluster, name: string, props: Names) => unknown> = {
   PostgreSQL: (cluster, name, props) => cluster.addPostgres(name, props),
+  MariaDB: (cluster, name, props) => cluster.addMariaDb(name, props),
   Valkey: (cluster, name, props) => cluster.addValkey(name, props),
   ZooKeeper: (cluster, name, props) => cluster.addZooKeeper(name, props),
   RabbitMQ: (cluster, name, props) => cluster.addRabbitMQ(name, props),

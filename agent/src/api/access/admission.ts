@@ -89,7 +89,9 @@ function exitOf({ kind, spec }: Declared, known: Declarations | false): string |
 function demandExit(access: Access, { kind, spec }: Declared, exit: string | undefined): void {
   if (exit === undefined) return;
   const isSystem = kind === "service" && spec.network === "host" && spec.volumes !== undefined;
-  const hint = isSystem ? " (a PostgreSQL or Valkey with 'isolated: true' does without that)" : "";
+  const hint = isSystem
+    ? " (a PostgreSQL, MariaDB or Valkey with 'isolated: true' does without that)"
+    : "";
   const what = `store ${kind} '${spec.name}' with ${exit}${hint}`;
   access.demand("escape", roleOfKind(kind), what, spec.name);
 }
