@@ -48,7 +48,7 @@ const servers: typeof stores = [
 ];
 
 /** `docker.io/library/postgres:17` gives `postgres`. */
-function plainName(image: string): string {
+export function plainName(image: string): string {
   const [path = ""] = image.split("@");
   return path.slice(path.lastIndexOf("/") + 1).replace(/:.*/, "");
 }

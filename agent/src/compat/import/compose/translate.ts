@@ -16,6 +16,7 @@ import { membersOf } from "./members";
 import { prefixOf, serviceLabels } from "./names";
 import { Network } from "./network/network";
 import { Notes } from "./notes";
+import { Offers } from "./offers";
 import { noteOtherKeys } from "./other-keys";
 import { PublishedPorts } from "./network/published-ports";
 import { RememberingProgram, type WithValues } from "./remembering-program";
@@ -73,11 +74,13 @@ export function composeProgram(given: Omit<Context, "program" | "texts">): WithV
     program.add("firewall", call("cluster.requireFirewall", ...words));
   }
   storage.declareVolumes();
+  const offers = new Offers(program);
   for (const { member, comments, environment } of all) {
     const { label, isJob, service } = member;
     const add = isJob ? "cluster.addJob" : "cluster.addService";
     const value = call(add, label, propsOf(parts, member, environment));
-    declared.set(service.name, program.add(service.name, value, comments));
+    const offer = offers.commentsFor(member, environment["env"] as Fields | undefined);
+    declared.set(service.name, program.add(service.name, value, [...comments, ...offer]));
   }
   published.addLoadBalancers(labels, declared);
   noteProject(context);
