@@ -17,7 +17,6 @@ interface System {
   readonly images: RegExp;
   readonly port: number;
   readonly gain: string;
-  readonly variable: string;
   readonly database?: {
     /** The first of these that is set names the database. */
     readonly variables: readonly string[];
@@ -26,7 +25,7 @@ interface System {
   };
 }
 
-const failover = "failover on three nodes (or 'members: 1')";
+const failover = "failover on three nodes, or runs alone with 'members: 1'";
 
 const systems: readonly System[] = [
   {
@@ -34,8 +33,7 @@ const systems: readonly System[] = [
     method: "addMariaDb",
     images: /^(?:mysql(?:-server)?|mariadb|percona)$/,
     port: 3306,
-    gain: "a drill that starts the server, and a user for each app",
-    variable: "DATABASE_URL",
+    gain: "a user for each app, and drills that check each table",
     database: {
       variables: ["MARIADB_DATABASE", "MYSQL_DATABASE"],
       reserved: /^(?:mysql|sys|(?:information|performance)_schema|root|public|covey)$/i,
@@ -47,7 +45,6 @@ const systems: readonly System[] = [
     images: /^(?:postgres(?:ql)?|pgvector|pgautoupgrade)$/,
     port: 5432,
     gain: failover,
-    variable: "DATABASE_URL",
     database: {
       variables: ["POSTGRES_DB", "POSTGRESQL_DATABASE", "POSTGRES_USER"],
       reserved: /^(?:postgres|template[01]|public|none|pg_.*|replicator|rewinder)$/,
@@ -59,7 +56,6 @@ const systems: readonly System[] = [
     images: /^(?:redis|valkey)$/,
     port: 6379,
     gain: failover,
-    variable: "REDIS_URL",
   },
 ];
 
@@ -80,7 +76,7 @@ export class Offers {
     const image = plainName(service.image?.text ?? "");
     const system = systems.find(({ images }) => images.test(image));
     if (!system || isJob || service.build || !runsStore(service)) return [];
-    const { title, gain, variable, database } = system;
+    const { title, gain, database } = system;
     const extensions = image === "pgvector" ? ["vector"] : undefined;
     const more =
       database && call("addDatabase", nameOf(database, label, env), filled({ extensions }));
@@ -91,7 +87,7 @@ export class Offers {
     );
     const data = database ? " Bring the data by a dump." : "";
     return [
-      `For Covey's ${title}, with ${gain}, replace this service and its volume by this line. Give its result to the clients, as in 'uses: { ${variable}: ... }'.${data}`,
+      `Covey's ${title} has ${gain}. To use it, replace this service and its volume by the next line, and give its result to the clients by 'uses'.${data}`,
       `${line};`,
     ];
   }
