@@ -37,7 +37,10 @@ interface Answers extends Pick<Views, Listing> {
   "what-if": Awaited<ReturnType<ApiClient["whatIf"]>>;
 }
 
-interface CoveyOptions extends Pick<CommandOptions, "cwd" | "deadlineMs" | "onOutput" | "signal"> {
+interface CoveyOptions extends Pick<
+  CommandOptions,
+  "cwd" | "deadlineMs" | "input" | "onOutput" | "signal"
+> {
   /** Added to the project's environment. */
   readonly env?: NodeJS.ProcessEnv;
   /** Appended to each command. */

@@ -8,6 +8,7 @@ import { ensureNginxImage, ensurePlainPostgresImage } from "./compose-images";
 import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
+import { ensureMariaDbImage } from "./mariadb-image";
 import { ensureNatsImage } from "./nats-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
@@ -28,6 +29,7 @@ async function main(): Promise<void> {
     ensureResticImage,
     ensureOldResticImage,
     ensurePostgresImage,
+    ensureMariaDbImage,
     ensureRabbitMQImage,
     ensureValkeyImage,
     ensureSparkImage,

@@ -359,7 +359,7 @@ export const subjects: readonly Subject[] = [
     tests: "encryption guest-encryption cloud",
   },
   {
-    sources: system("postgres"),
+    sources: [...system("postgres"), ...below("constructs", "systems/app-database.ts")],
     tests:
       "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time model-seeds worst-days",
   },
@@ -372,6 +372,14 @@ export const subjects: readonly Subject[] = [
       "cold-start-postgres-rabbitmq cold-start-hadoop cold-start-spark cold-start-storm cold-start-ceph",
   },
   { sources: [...system("valkey"), "scripts/images/valkey"], tests: "valkey valkey-members" },
+  {
+    sources: [
+      ...system("mariadb"),
+      ...below("constructs", "systems/app-database.ts systems/recipe-image.ts"),
+      "scripts/images/mariadb",
+    ],
+    tests: "mariadb mariadb-programs",
+  },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   {
     sources: [...system("ceph"), "scripts/images/ceph"],

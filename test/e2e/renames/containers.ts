@@ -17,7 +17,7 @@ import { loadavg, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { App, TerraformStack, Testing } from "cdktf";
 import { Cluster, Host } from "@covey/constructs";
-import { attempt, run } from "../../../scripts/command";
+import { attempt, type CommandResult, run } from "../../../scripts/command";
 import { waitToPass } from "../../../scripts/wait";
 
 interface Resource {
@@ -141,6 +141,32 @@ export class Containers {
 
   shell(task: string, script: string, shell = "sh"): Promise<string> {
     return docker("exec", this.#named(task), shell, "-ec", script);
+  }
+
+  /** As `covey exec -i`. It never rejects because of the exit code. */
+  exec(
+    task: string,
+    words: readonly string[],
+    input: string | Buffer = "",
+  ): Promise<CommandResult> {
+    const options = { input: Buffer.from(input), deadlineMs: 600_000 };
+    return attempt("docker", ["exec", "--interactive", this.#named(task), ...words], options);
+  }
+
+  /** Runs a command with the task's image, user and files, but without its network and volumes, as a drill does. */
+  runAs(
+    task: string,
+    options: readonly string[],
+    words: readonly string[],
+  ): Promise<CommandResult> {
+    const spec = this.#specOf(task);
+    const own = [
+      ...["--rm", "--network=none", `--user=${spec.container?.user ?? "0"}`],
+      ...Object.entries(spec.env ?? {}).map(([name, value]) => `--env=${name}=${value}`),
+      ...this.#filesOf(spec).map((one) => `--volume=${one}`),
+    ];
+    const all = ["run", ...own, ...options, spec.image, ...words];
+    return attempt("docker", all, { deadlineMs: 600_000 });
   }
 
   /** A test that prints the end of each log if it fails. */

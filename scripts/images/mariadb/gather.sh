@@ -1,0 +1,14 @@
+#!/bin/sh
+# Fills /debs with what the recipe of Covey's MariaDB installs.
+set -eu
+export DEBIAN_FRONTEND=noninteractive
+
+apt-get update --option Acquire::Languages=none
+mkdir -p /debs/partial /debs/none
+apt-get install --yes --download-only --no-install-recommends --option Dir::Cache::Archives=/debs \
+  mariadb-server-core mariadb-client tzdata-legacy
+
+apt-get install --yes --no-install-recommends apt-utils
+cd /debs
+apt-ftparchive packages . >Packages
+echo "deb [trusted=yes] file:/debs ./" >sources.list
