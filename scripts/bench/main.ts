@@ -25,6 +25,7 @@ import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
 import { runNetworkBench } from "./network/network";
+import { runMariaDbBench } from "./mariadb";
 import { runNodeKillBench } from "./node-kill";
 import { runManyNodesBench, runNodesBench } from "./nodes/nodes";
 import { runOwnCodeBench } from "./own-code/own-code";
@@ -170,6 +171,12 @@ const benches: readonly Bench[] = [
     about: "PostgreSQL with `pointInTime`: pgbench and a switchover's pause, beside one without",
     defaultRounds: 5,
     run: runPostgresArchiveBench,
+  },
+  {
+    name: "mariadb",
+    about: "sysbench on `addMariaDb` with its standby copy, beside the same server started by hand",
+    defaultRounds: 3,
+    run: runMariaDbBench,
   },
   {
     name: "console",
