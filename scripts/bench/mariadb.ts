@@ -72,11 +72,12 @@ async function deploy(project: TerraformProject, covey: Covey, image: string): P
       dataDir: join(tmpdir(), `n${end}`),
     });
   const disposable = { size: "1GiB", onDestroy: "delete", deleteAfter: "0m" } as const;
-  const db = cluster.addMariaDb("db", { image, password, ...disposable });
-  db.addDatabase("sbtest");
+  cluster.addMariaDb("db", { image, password, ...disposable });
   project.write((stack.toTerraform() as { resource: Record<string, unknown> }).resource);
   done(await project.init());
   done(await project.apply());
+  // The service of `addDatabase` could not reach a member on a loopback address.
+  await covey("exec", "db", "mariadb", "--execute", "CREATE DATABASE sbtest");
   const { node = "" } = (await covey.json("volumes why", "db")).members[0] ?? {};
   return `${net}.${node.slice(1)}`;
 }
