@@ -5,6 +5,7 @@
 export { ExistingCluster } from "./existing-cluster";
 export type { ExistingClusterProps } from "./existing-cluster";
 export { Cloud } from "./clouds/cloud";
+export type { AwsFence, FenceProps, HetznerFence } from "./clouds/props";
 export type { AwsProps, CloudProps, HetznerProps, OpenPort } from "./clouds/props";
 export type { Server, ServerOptions } from "./clouds/servers";
 export { Cluster } from "./cluster";

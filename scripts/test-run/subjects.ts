@@ -37,7 +37,14 @@ export const subjects: readonly Subject[] = [
     tests: "removed-node",
   },
   { sources: agent("adapters/dns/ adapters/http/"), tests: "dns-providers" },
-  { sources: [...below("constructs", "clouds/"), "scripts/lab/aws/"], tests: "aws-servers" },
+  {
+    sources: [...below("constructs", "clouds/"), "scripts/lab/aws/"],
+    tests: "aws-servers from-nothing",
+  },
+  {
+    sources: [...agent("adapters/cloud/ frameworks/fence/"), ...provider("resources/fence/")],
+    tests: "from-nothing",
+  },
   {
     sources: [
       ...agent("adapters/dns/ adapters/acme/ frameworks/dns/ frameworks/certificates/ cli/power/"),

@@ -2,12 +2,12 @@ import { checked, isLate } from "../late";
 import { readable } from "../literal";
 import { isPort } from "../ports";
 import { inFull, type Written } from "../written";
-import type { AwsProps, CloudProps, HetznerProps } from "./props";
+import type { AwsFence, AwsProps, CloudProps, HetznerFence, HetznerProps } from "./props";
 
 /** The props of either cloud, with their defaults. */
 export type Settings = CloudProps &
   Required<Pick<CloudProps, "image" | "range">> &
-  Pick<AwsProps, "disk">;
+  Pick<AwsProps, "disk"> & { readonly fence?: AwsFence | HetznerFence };
 
 const publicKey = /^(?:ssh|ecdsa|sk)-\S+ AAAA\S+(?: .*)?\s*$/;
 const privateRange =
@@ -34,7 +34,10 @@ export class Cloud {
    * @throws Error if a key, the image, the range or a port is malformed
    */
   static aws<Text extends string>(written: Written<AwsProps, Text>): Cloud {
-    const props = inFull<AwsProps>("Cloud.aws", written, { disk: "size" });
+    const props = inFull<AwsProps>("Cloud.aws", written, {
+      disk: "size",
+      fence: { after: "time" },
+    });
     checked(
       props.image,
       (image) => image === undefined || /^(?:ami-\w+|debian-\d+|ubuntu-\d\d\.\d\d)$/.test(image),
@@ -50,7 +53,8 @@ export class Cloud {
    * Hetzner Cloud. Terraform's provider takes the project's token from `HCLOUD_TOKEN`.
    * @throws Error if a key, the range or a port is malformed
    */
-  static hetzner(props: HetznerProps): Cloud {
+  static hetzner<Text extends string>(written: Written<HetznerProps, Text>): Cloud {
+    const props = inFull<HetznerProps>("Cloud.hetzner", written, { fence: { after: "time" } });
     return new Cloud("hetzner", props.location, props);
   }
 }

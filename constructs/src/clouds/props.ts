@@ -1,3 +1,4 @@
+import type { Duration } from "../duration";
 import type { Size } from "../size";
 import type { SshOptions } from "../ssh";
 
@@ -37,14 +38,43 @@ export interface CloudProps {
   readonly open?: readonly OpenPort[];
 }
 
+export interface FenceProps {
+  /** How long a node must be silent before its server is powered off, 30 s or more. @default 5 minutes */
+  readonly after?: Duration;
+  /** Another address of the cloud's API, such as a private endpoint. @default the public one */
+  readonly endpoint?: string;
+}
+
+export interface AwsFence extends FenceProps {
+  /** The id of an access key that may describe and stop the instances. */
+  readonly accessKeyId: string;
+  /** The secret of that key. */
+  readonly secretAccessKey: string;
+}
+
+export interface HetznerFence extends FenceProps {
+  /** An API token of the project that may write. */
+  readonly token: string;
+}
+
 export interface AwsProps extends CloudProps {
   /** Such as `eu-central-1`. It cannot change later. */
   readonly region: string;
   /** The encrypted disk of each new server. @default 40 GiB */
   readonly disk?: Size;
+  /**
+   * The master has a silent server powered off and forgets its node, so that standby copies take over.
+   * @default a person does both
+   */
+  readonly fence?: AwsFence;
 }
 
 export interface HetznerProps extends CloudProps {
   /** Such as `fsn1`. Later servers may be at another location of the same network zone. */
   readonly location: string;
+  /**
+   * The master has a silent server powered off and forgets its node, so that standby copies take over.
+   * @default a person does both
+   */
+  readonly fence?: HetznerFence;
 }

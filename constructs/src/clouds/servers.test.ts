@@ -14,7 +14,7 @@ interface Config {
 const sshKeys = ["ssh-ed25519 AAAAC3Nza me@laptop\n"];
 const aws = (more: Partial<Written<AwsProps>> = {}): Cloud =>
   Cloud.aws({ region: "eu-central-1", type: "t3.medium", sshKeys, ...more });
-const hetzner = (more: Partial<HetznerProps> = {}): Cloud =>
+const hetzner = (more: Partial<Written<HetznerProps>> = {}): Cloud =>
   Cloud.hetzner({ location: "fsn1", type: "cx23", sshKeys, ...more });
 
 function configOf(
@@ -192,6 +192,22 @@ describe("the cloud's provider", () => {
   });
 });
 
+it.each([
+  [aws({ fence: { accessKeyId: "AKIA", secretAccessKey: "s", after: "10m" } }), "aws_instance"],
+  [hetzner({ fence: { token: "s", after: "10m" } }), "hcloud_server"],
+])("puts all servers behind the fence, which ends before any node (%#)", (cloud, type) => {
+  const { resource } = configOf((cluster) => {
+    cluster.addServers("node", cloud, { numbers: [1, 2] });
+    cluster.addServers("node", cloud, { numbers: [3] });
+  });
+  const servers = [1, 2, 3].map((n) => ({ node: `node-${n}`, id: `\${${type}.shop_${n}.id}` }));
+  const nodes = Object.keys(resource["covey_node"] ?? {}).map((id) => `covey_node.${id}`);
+  expect(Object.values(resource["covey_fence"] ?? {})).toMatchObject([
+    { cloud: cloud.kind, secret: "s", after_ms: 600_000, servers, depends_on: nodes },
+  ]);
+  expect(rented(aws()).resource["covey_fence"]).toBeUndefined();
+});
+
 it("takes values that are known later", () => {
   const config = configOf((cluster, stack) => {
     const { stringValue: late } = new TerraformVariable(stack, "late", {});
@@ -217,6 +233,10 @@ it.each<[string, (cluster: Cluster) => unknown]>([
     (cluster) => cluster.addServers("more", hetzner(), { numbers: [3] }),
   ],
   ["the same cloud", (cluster) => cluster.addServers("more", aws(), { numbers: [4] })],
+  [
+    "the same fence",
+    (cluster) => cluster.addServers("more", hetzner({ fence: { token: "s" } }), { numbers: [4] }),
+  ],
   [
     "the same range",
     (cluster) => cluster.addServers("more", hetzner({ range: "10.1.0.0/24" }), { numbers: [4] }),

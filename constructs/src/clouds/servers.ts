@@ -7,6 +7,7 @@ import type { Node, NodeOptions } from "../node";
 import { AwsSite } from "./aws";
 import { Blocks } from "./blocks";
 import type { Cloud } from "./cloud";
+import { declareFence } from "./fence";
 import { HetznerSite } from "./hetzner";
 import { openingsOf } from "./openings";
 import { awaitServer } from "./providers";
@@ -41,6 +42,7 @@ export interface Server {
 
 interface Owner extends Construct {
   readonly name: string;
+  readonly accessKey: string;
   addNode(name: string, host: Host, options: NodeOptions): Node;
 }
 
@@ -54,6 +56,7 @@ export class Servers {
   readonly all: Server[] = [];
   private readonly blocks: Blocks;
   private readonly site: Site;
+  private readonly fence: (server: Server) => void;
   private pools = 0;
   private spreadCount = 0;
 
@@ -69,6 +72,7 @@ export class Servers {
     this.blocks = new Blocks(cluster, cluster.name);
     const Kind = first.kind === "aws" ? AwsSite : HetznerSite;
     this.site = new Kind(this.blocks, first, () => openingsOf(cluster, first.settings));
+    this.fence = declareFence(cluster, first);
     const produce = (): object =>
       Object.fromEntries(this.all.map(({ node, publicAddress }) => [node.name, publicAddress]));
     const output = new TerraformOutput(this.blocks, "output", {
@@ -101,6 +105,7 @@ export class Servers {
         return { number, node, cloud, id, publicAddress, hostKey };
       });
     this.all.push(...added);
+    for (const server of added) this.fence(server);
     return added;
   }
 
@@ -111,7 +116,7 @@ export class Servers {
     );
     if (other !== undefined)
       throw new Error(
-        `${what}: the servers of cluster '${this.cluster.name}' share one network and one firewall, so each call needs the same ${other} as the first`,
+        `${what}: the servers of cluster '${this.cluster.name}' share one network, firewall and fence, so each call needs the same ${other} as the first`,
       );
   }
 
@@ -144,5 +149,6 @@ export class Servers {
 /** A network of Hetzner spans several locations. */
 function sharedOf({ kind, region, settings }: Cloud): Record<string, unknown> {
   const { range, sshFrom, open } = settings;
-  return { cloud: kind, ...(kind === "aws" && { region }), range, sshFrom, open };
+  const fence = { ...settings.fence, after: settings.fence?.after?.toMilliseconds() };
+  return { cloud: kind, ...(kind === "aws" && { region }), range, sshFrom, open, fence };
 }

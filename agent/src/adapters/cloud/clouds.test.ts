@@ -1,4 +1,4 @@
-/** The answers of the clouds' documentation. `npm run test:long -- aws-servers` has EC2's calls against moto. */
+/** The answers of the clouds' documentation. `npm run test:long -- from-nothing` has EC2's calls against moto. */
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
