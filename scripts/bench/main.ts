@@ -174,7 +174,8 @@ const benches: readonly Bench[] = [
   },
   {
     name: "mariadb",
-    about: "sysbench on `addMariaDb` with its standby copy, beside the same server started by hand",
+    about:
+      "sysbench on MariaDB's member with a standby copy, beside the same server started by hand",
     defaultRounds: 3,
     run: runMariaDbBench,
   },

@@ -1,16 +1,17 @@
-import { chownSync, mkdirSync, writeFileSync } from "node:fs";
+import { chownSync, cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Cluster, Host } from "@covey/constructs";
-import { App, TerraformStack } from "cdktf";
+import { setTimeout as sleep } from "node:timers/promises";
+import { dataOf, type Held, round, startNodes } from "../../agent/test/volumes/standby-node";
+import type { StandbyNode } from "../../agent/test/volumes/standby-node";
 import { Size } from "../../constructs/src/size";
 import { settingsFile } from "../../constructs/src/systems/mariadb/settings";
-import { type Outcome, TerraformProject } from "../../test/e2e/terraform-project";
 import { attempt, run } from "../command";
-import { type Covey, coveyCli } from "../covey";
+import { engine } from "../engine";
 import { ensureMariaDbImage } from "../images/mariadb-image";
 import { ensureSysbenchImage } from "../images/sysbench-image";
-import { waitFor, waitToPass } from "../wait";
+import { repository } from "../paths";
+import { waitToPass } from "../wait";
 import type { Figure } from "./figure";
 import { withScratch } from "./scratch";
 
@@ -18,68 +19,99 @@ const net = "127.89.108";
 /** The default of `addMariaDb`. */
 const memory = Size.mebibytes(512);
 const password = "a password";
-/** Longer than the standby copy's usual interval, so that each run has an update. */
-const seconds = 35;
+/** The usual interval of a standby copy. Each run has one update, even if its pause would make that rarer. */
+const seconds = 30;
 const tables = "--tables=2 --table-size=50000 --threads=8";
-const patience = { deadlineMs: 240_000, everyMs: 1000 };
+const patience = { deadlineMs: 120_000, everyMs: 1000 };
+const names = {
+  member: `covey-bench-member-${process.pid}`,
+  peer: `covey-bench-peer-${process.pid}`,
+};
 
 interface Sample {
   readonly rate: number;
   readonly longestMs: number;
 }
 
-/** Two nodes of this machine run MariaDB on defaults. The peer has the same image and options, on a plain folder. */
+type Pair = readonly [Held, Held];
+
+/**
+ * The member's program runs on a volume of the usual form, and two keepers in this process update its
+ * standby copy. The peer has the same image and options, on a plain folder.
+ */
 export async function runMariaDbBench(rounds: number): Promise<Figure[]> {
   const image = await ensureMariaDbImage(console.error);
   const client = await ensureSysbenchImage(console.error);
   return withScratch(async (signal) => {
-    const project = new TerraformProject();
-    const covey = coveyCli({ env: { COVEY_CONFIG: join(tmpdir(), "n1/agent.json") } });
-    const byHand = `covey-bench-mariadb-${process.pid}`;
+    const roots = ["n1", "n2"].map((name) => join(tmpdir(), name));
+    const started = await startNodes(`${net}.1`, roots);
+    const [first, second] = started.nodes as [StandbyNode, StandbyNode];
     try {
-      const hosts = [await deploy(project, covey, image), await startByHand(byHand, image)];
+      const source = await first.make("db", "image", { sizeMiB: 1024 });
+      const copy = await second.make("db", "image", { sizeMiB: 1024, isStandby: true });
+      const hosts = [
+        await startMember(source, image),
+        await startByHand(names.peer, image),
+      ] as const;
       const sysbench = (host: string, command: string) => sysbenchOn(client, host, command, signal);
       for (const host of hosts) await sysbench(host, "prepare");
-      const standby = async () => (await covey.json("volumes why", "db")).members[0]?.standby;
-      await waitFor("a standby copy", { ...patience, signal }, async () => (await standby())?.copy);
-      const samples = new Map(hosts.map((host) => [host, [] as Sample[]]));
-      const intervals: number[] = [];
-      for (let round = 0; round < rounds; round++)
+      await update([source, copy]);
+      const [own, peer, pauses]: [Sample[], Sample[], number[]] = [[], [], []];
+      const turns = [
+        async () => {
+          const updated = sleep(5000).then(() => update([source, copy]));
+          const [output, pauseMs] = await Promise.all([sysbench(hosts[0], "run"), updated]);
+          own.push(sampleOf(output));
+          pauses.push(pauseMs);
+        },
+        async () => void peer.push(sampleOf(await sysbench(hosts[1], "run"))),
+      ];
+      for (let count = 0; count < rounds; count++)
         // The order changes, so that a drift of the machine favours neither.
-        for (const host of round % 2 === 0 ? hosts : hosts.toReversed()) {
-          samples.get(host)?.push(sampleOf(await sysbench(host, "run")));
-          if (host === hosts[0]) intervals.push(((await standby())?.everyMs ?? NaN) / 1000);
-        }
-      const [own = [], peer = []] = samples.values();
-      return figuresOf(own, peer, intervals);
+        for (const turn of count % 2 === 0 ? turns : turns.toReversed()) await turn();
+      return figuresOf(own, peer, pauses);
     } finally {
-      await attempt("docker", ["rm", "--force", byHand]);
-      await project.destroy();
+      await attempt("docker", ["rm", "--force", ...Object.values(names)]);
+      for (const node of started.nodes) await node.removeAll();
+      await started.close();
     }
   });
 }
 
-function done({ code, text }: Outcome): void {
-  if (code !== 0) throw new Error(text);
+/** Resolves to the pause in milliseconds. */
+async function update(pair: Pair): Promise<number> {
+  const { failure, pauseMs = 0 } = await round([pair]);
+  if (failure !== undefined) throw new Error(failure);
+  return pauseMs;
 }
 
 /** Resolves to the member's address. */
-async function deploy(project: TerraformProject, covey: Covey, image: string): Promise<string> {
-  const stack = new TerraformStack(new App({ outdir: join(tmpdir(), "out") }), "bench");
-  const cluster = new Cluster(stack, "bench-mariadb", { voters: 1, mesh: "lan" });
-  for (const end of [1, 2])
-    cluster.addNode(`n${end}`, Host.local({ address: `${net}.${end}` }), {
-      dataDir: join(tmpdir(), `n${end}`),
-    });
-  const disposable = { size: "1GiB", onDestroy: "delete", deleteAfter: "0m" } as const;
-  cluster.addMariaDb("db", { image, password, ...disposable });
-  project.write((stack.toTerraform() as { resource: Record<string, unknown> }).resource);
-  done(await project.init());
-  done(await project.apply());
-  // The service of `addDatabase` could not reach a member on a loopback address.
-  await covey("exec", "db", "mariadb", "--execute", "CREATE DATABASE sbtest");
-  const { node = "" } = (await covey.json("volumes why", "db")).members[0] ?? {};
-  return `${net}.${node.slice(1)}`;
+async function startMember(source: Held, image: string): Promise<string> {
+  const [folder, address] = [join(tmpdir(), "member"), `${net}.2`];
+  const program = join(repository, "constructs/src/systems/mariadb/program");
+  cpSync(join(program, "member"), folder, { recursive: true });
+  cpSync(join(program, "logins.sh"), join(folder, "logins.sh"));
+  writeFileSync(join(folder, "server.cnf"), settingsFile("MariaDB", memory, {}));
+  writeFileSync(join(folder, "password"), password);
+  const mounts = [`${folder}:/program`, `${folder}:/run/secrets`, `${await dataOf(source)}:/data`];
+  const env = [`HOST=${address}`, "MYSQL_TCP_PORT=3306", "MARIADB_HOME=/program"];
+  const id = names.member;
+  await run("docker", [
+    ...["run", "--detach", "--init", `--name=${id}`, "--user=mysql", "--network=host"],
+    ...[...mounts.map((one) => `--volume=${one}`), ...env.map((one) => `--env=${one}`)],
+    ...[image, "sh", "/program/start.sh"],
+  ]);
+  await waitToPass("the member", patience, () =>
+    run("docker", ["exec", id, "mariadb", "--execute", "CREATE DATABASE sbtest"]),
+  );
+  const spec = { id, volumes: [{ volume: "db", member: 0 }] };
+  source.node.tasks = {
+    list: () => Promise.resolve([{ id, state: "running", spec } as never]),
+    pause: async (_, isPaused) => {
+      await engine("POST", `/containers/${id}/${isPaused ? "pause" : "unpause"}`);
+    },
+  };
+  return address;
 }
 
 /** Resolves to the server's address. */
@@ -118,7 +150,7 @@ function sampleOf(output: string): Sample {
   };
 }
 
-function figuresOf(own: Sample[], peer: Sample[], intervals: readonly number[]): Figure[] {
+function figuresOf(own: Sample[], peer: Sample[], pauses: readonly number[]): Figure[] {
   const beside = (name: string, unit: string, key: keyof Sample): Figure => ({
     name,
     unit,
@@ -134,6 +166,6 @@ function figuresOf(own: Sample[], peer: Sample[], intervals: readonly number[]):
       least: 0.9,
     },
     beside("the longest transaction", "ms", "longestMs"),
-    { name: "the standby copy's interval under this load", unit: "s", samples: intervals },
+    { name: "the pause for the standby copy", unit: "ms", samples: pauses },
   ];
 }
