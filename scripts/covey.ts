@@ -34,6 +34,7 @@ interface Answers extends Pick<Views, Listing> {
   history: Views["serviceHistory"];
   "principals set": { principal: Principal; token?: string };
   "volumes backups": Backup[];
+  "volumes refresh": Views["volumes"];
   "volumes why": Views["volume"];
   "what-if": Awaited<ReturnType<ApiClient["whatIf"]>>;
 }

@@ -1,9 +1,11 @@
 import type { VolumeMount } from "../model/volume/mount";
-import { type VolumeInput, zonedTimePattern } from "../model/volume/volume";
+import { below, type VolumeInput, zonedTimePattern } from "../model/volume/volume";
 import { readZonedTime } from "../lib/calendar/zoned-time";
 import { scheduleProblem } from "../lib/calendar/schedule";
 import { isFilter } from "./everywhere";
 import { type RuleProblem, within } from "./rule";
+
+type Place = Pick<NonNullable<VolumeInput["backup"]>, "repository" | "subfolder" | "credentials">;
 
 function problemIf(isWrong: unknown, field: string, message: string): RuleProblem[] {
   return isWrong ? [{ path: [field], message }] : [];
@@ -45,7 +47,29 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
     ...within("backup", retentionProblems(backup)),
     ...within("backup", within("drill", timeProblems(backup?.drill))),
     ...within("restoreFrom", sourceProblems(restoreFrom)),
+    ...within("refreshFrom", refreshProblems(volume)),
   ];
+}
+
+function refreshProblems({ refreshFrom: source, backup }: VolumeInput): RuleProblem[] {
+  const isOwn = source && backup && addressOf(source) === addressOf(backup);
+  return [
+    ...sftpProblems(source),
+    ...problemIf(
+      source && Boolean(source.scrub) === Boolean(source.withoutScrub),
+      "scrub",
+      "or withoutScrub must say whether the volume's tasks may see the original data: set exactly one of the two",
+    ),
+    ...problemIf(
+      isOwn,
+      "repository",
+      "is the one into which this volume is backed up, but a refresh only reads another volume's: remove refreshFrom from the stage that has the original, or give this volume's backup another repository",
+    ),
+  ];
+}
+
+function addressOf({ repository, subfolder }: Place): string {
+  return subfolder === undefined ? repository.replace(/\/+$/, "") : below(repository, subfolder);
 }
 
 function standbyProblems({ standby, standbyEveryMs }: VolumeInput): RuleProblem[] {
@@ -118,7 +142,7 @@ function timeProblems(
   return problem ? [{ path: [problem.field], message: problem.message }] : [];
 }
 
-function sftpProblems(place: VolumeInput["restoreFrom"]): RuleProblem[] {
+function sftpProblems(place: Place | undefined): RuleProblem[] {
   const { SSH_KEY: key, SSH_KNOWN_HOSTS: hosts } = place?.credentials ?? {};
   return problemIf(
     place?.repository.startsWith("sftp:") && !(key && hosts),

@@ -49,6 +49,8 @@ export const volumeActionSchema = z.discriminatedUnion("action", [
   }),
   /** Restores the newest backup into a second copy, checks it, and discards it. */
   z.strictObject({ action: z.literal("drill"), member }),
+  /** Replaces the data of all volumes of its scope that have `refreshFrom`, or of none. */
+  z.strictObject({ action: z.literal("refresh"), member }),
   z.strictObject({ action: z.literal("delete-copy"), member, id: word }),
   /** Only for a volume that is not declared any more. */
   z.strictObject({ action: z.literal("delete-data"), member }),
@@ -181,6 +183,15 @@ export interface VolumeView {
   /** The last restore or drill that has worked. */
   readonly lastRestore?: Restored | undefined;
   readonly drill?: DrillView | undefined;
+  /** The refresh that is under way, or else the one from which the present data has come. */
+  readonly refresh?: RefreshView | undefined;
+}
+
+interface RefreshView {
+  /** The same for all volumes that are refreshed together. */
+  readonly id: string;
+  /** staging: the tasks still have the former data. starting: they have lost it, and none is ready yet. */
+  readonly phase: "staging" | "starting" | "done";
 }
 
 export interface DrillView {

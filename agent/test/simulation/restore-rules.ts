@@ -11,10 +11,12 @@ type Use = Readonly<Record<"volume" | "task" | "key" | "source", string>>;
 export class RestoreRules {
   /** Copies that an operator has asked to delete. */
   readonly dismissed = new Set<string>();
-  /** By the task of a restore job that has run to its end: the rows that it wrote. */
+  /** By the volume and the task of a restore job that has run to its end: the rows that it wrote. */
   private readonly filled = new Map<string, number>();
   /** Copies that restic has filled. */
   private readonly restored = new Set<string>();
+  /** Copies that a refresh has filled. The next refresh may delete them. */
+  private readonly refreshed = new Set<string>();
   /** Restores on whose data a task has started. */
   private readonly begun = new Set<string>();
   /** Copies that a task has had. */
@@ -28,15 +30,20 @@ export class RestoreRules {
   ) {}
 
   /** A restore to a time is proven only by its replay, and a drill never replaces any data. */
-  runSucceeded({ task, source }: Use, env: Readonly<Record<string, string>>, rows: number): void {
+  runSucceeded(
+    { volume, task, source }: Use,
+    env: Readonly<Record<string, string>>,
+    rows: number,
+  ): void {
     const isCheck = runVariables.check in env;
     if (this.served.has(source))
       this.broken.push(`data rule 1: ${task} changes copy ${source}, which a service has had`);
     if (isCheck && !this.restored.has(source))
       this.broken.push(`data rule 4: ${task} checks copy ${source}, which restic has not filled`);
     this.restored.add(source);
+    if (task.startsWith("refresh-")) this.refreshed.add(source);
     if (runVariables.drill in env || (runVariables.time in env && !isCheck)) return;
-    this.filled.set(task, rows);
+    this.filled.set(`${volume} ${task}`, rows);
   }
 
   /** Returns whether the task is the first on restored data. */
@@ -44,15 +51,19 @@ export class RestoreRules {
     const restore = this.restoreOf(volume);
     const isKnown = this.served.has(source);
     this.served.add(source);
-    if (restore === undefined || this.begun.has(restore) || this.isRetired(volume, source))
+    if (
+      restore === undefined ||
+      this.begun.has(`${volume} ${restore}`) ||
+      this.isRetired(volume, source)
+    )
       return false;
     if (key !== `${volume}/0`) {
       if (!isKnown)
         this.broken.push(`data rule 1: ${task} starts empty before the restored member`);
       return false;
     }
-    this.begun.add(restore);
-    const restored = this.rowsOf(restore);
+    this.begun.add(`${volume} ${restore}`);
+    const restored = this.rowsOf(volume, restore);
     if (restored !== undefined && rows !== restored)
       this.broken.push(`data rule 4: ${task} finds ${rows} of the ${restored} restored rows`);
     return restored !== undefined;
@@ -61,12 +72,12 @@ export class RestoreRules {
   writerStops({ volume, task, source }: Use): void {
     if (!this.isRetired(volume, source)) return;
     this.replaced.add(source);
-    if (this.rowsOf(this.restoreOf(volume) ?? "none") === undefined)
+    if (this.rowsOf(volume, this.restoreOf(volume) ?? "none") === undefined)
       this.broken.push(`data rule 1: ${task} is stopped before its replacement is proven`);
   }
 
   removed(source: string): void {
-    if (this.replaced.has(source) && !this.dismissed.has(source))
+    if (this.replaced.has(source) && !this.dismissed.has(source) && !this.refreshed.has(source))
       this.broken.push(`data rule 1: copy ${source} is removed, so its restore cannot be undone`);
   }
 
@@ -86,8 +97,10 @@ export class RestoreRules {
     return this.volumeOf(volume)?.states[0]?.restoreId;
   }
 
-  /** The id of a restore is part of the id of its first run. */
-  private rowsOf(restore: string): number | undefined {
-    return [...this.filled].findLast(([task]) => task.includes(restore))?.[1];
+  /** The id of a restore is part of the id of its first run. The volumes of a refresh share it. */
+  private rowsOf(volume: string, restore: string): number | undefined {
+    return [...this.filled].findLast(
+      ([key]) => key.startsWith(`${volume} `) && key.includes(restore),
+    )?.[1];
   }
 }

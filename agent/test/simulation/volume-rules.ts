@@ -31,7 +31,7 @@ interface Use extends Record<"volume" | "task" | "key" | "source", string> {
 }
 
 function isFilling({ job = "" }: Use): boolean {
-  return /^(restore|seed)-/.test(job);
+  return /^(restore|seed|refresh)-/.test(job);
 }
 
 /** A restore and a removal retire copies, too. */
@@ -316,9 +316,10 @@ export class VolumeRules {
 
   /** Returns whether the run succeeds. */
   private fillOrCheck(use: Use): boolean {
-    const { machine, volume, source, env } = use;
+    const { machine, volume, source, env, job } = use;
     const check = env[runVariables.check];
-    const rows = this.backups.get(volume);
+    const original = job?.startsWith("refresh-") && this.volumes().get(volume)?.refreshFrom?.volume;
+    const rows = this.backups.get(original || volume);
     if (rows === undefined || this.failingChecks.has(check ?? "")) return false;
     this.dataOf(machine, source).set(source, rows);
     this.restores.runSucceeded(use, env, rows);

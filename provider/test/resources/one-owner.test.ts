@@ -260,6 +260,11 @@ describe.each<[string, string, Model]>([
     "covey_volume",
     { restore_from: { repository: "/b", password: "p", volume: "app" } },
   ],
+  [
+    "covey_volume",
+    "covey_volume",
+    { refresh_from: { repository: "/b", password: "p", volume: "app", scrub: ["s"] } },
+  ],
   ["covey_service", "covey_service", { links: { my_db: "app--primary" } }],
   ["covey_load_balancer", "covey_job", { links: { front: "app" } }],
   ["covey_job", "covey_job", { after: ["app"] }],

@@ -8,9 +8,9 @@ import {
 import { askPatiently, type Patience } from "../jobs/ask-patiently";
 import { nameOf, sentenceOf } from "./show";
 
-const everyMs = 250;
+export const everyMs = 250;
 /** Enough for the election of a master and the return of its store. */
-const patience: Patience = { quietMs: 15_000, giveUpMs: 120_000, againMs: everyMs };
+export const patience: Patience = { quietMs: 15_000, giveUpMs: 120_000, againMs: everyMs };
 
 export type Tell = (sentence: string) => void;
 

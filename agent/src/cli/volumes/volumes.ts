@@ -9,6 +9,7 @@ import { listBackups, showBackups } from "./backups";
 import { showDrilled } from "./drills";
 import { follow, followDrill, type Tell } from "./follow";
 import { importData, showImported } from "./import";
+import { refresh, showRefreshed } from "./refresh";
 import { tellRestoreNotes } from "./restore-notes";
 import { restoreToTime } from "./restore-time";
 import { showVolumes, showWhy } from "./show";
@@ -51,8 +52,8 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
       show: showWhy,
     }),
   );
-  registerBackups(add, inquire, tell);
-  registerImport(add, inquire, tell);
+  for (const register of [registerBackups, registerImport, registerRefresh])
+    register(add, inquire, tell);
   acting(
     add(
       "move <name>",
@@ -82,6 +83,21 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
     ({ copy }) =>
       copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },
   );
+}
+
+function registerRefresh(
+  add: (usage: string, text: string) => Command,
+  inquire: Inquire,
+  tell: Tell,
+): void {
+  const command = addScopeOption(
+    add("refresh", "replace the data of a stage with scrubbed backups of its 'refreshFrom'"),
+    "the stage that gets the data; default: the volumes outside all scopes",
+  );
+  inquire(command, () => ({
+    ask: (client, call) => refresh(client, command.optsWithGlobals(), { call, tell }),
+    show: showRefreshed,
+  }));
 }
 
 function registerImport(

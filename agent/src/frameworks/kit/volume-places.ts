@@ -157,11 +157,11 @@ export class VolumeNeed {
   /** A move waits for running jobs, so no further one starts when it is ready to finish. */
   explainForJob(candidate: Candidate, job: string): string | undefined {
     for (const { volume } of this.uses) {
-      const { copy, drill } = volume.states[0]?.staged ?? {};
-      const { backup, restore } = jobsOf(volume.name);
+      const { copy, drill, job: filler } = volume.states[0]?.staged ?? {};
+      const { backup } = jobsOf(volume.name);
       // A backup would prune the repository while the restore reads it. During a drill it does not prune.
       if (copy && !drill && job === backup) return `volume '${volume.name}' is being restored`;
-      if (copy && job === restore)
+      if (copy && job === filler)
         return copy.node === candidate.node ? undefined : `it restores to node ${copy.node}`;
     }
     const use = this.uses.find(

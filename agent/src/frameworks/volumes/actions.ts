@@ -14,6 +14,7 @@ import { ControlError } from "../../ports/control";
 import type { DiskAccount } from "./disk-account";
 import { requestDrill } from "./drills";
 import { requestMove } from "./move-request";
+import { requestRefresh } from "./refresh";
 import { type Registry, withMember } from "./registry";
 import { renewed } from "./replacement";
 import { broughtBack, requestRestore, withOldCopies } from "./restore";
@@ -45,6 +46,7 @@ export function act(
       `volume '${name}' is still declared: remove it from your program first`,
     );
   }
+  if (asked.action === "refresh") return requestRefresh(registry, account, volume);
   const subject = { registry, account, volume, ...memberOf(volume, asked) };
   const { number } = subject;
   if (asked.action === "restore-backup")
@@ -88,7 +90,7 @@ function memberOf(
 
 type OfMember = Exclude<
   VolumeAction["action"],
-  "move" | "delete-data" | "restore-copy" | (typeof ofWhole)[number]
+  "move" | "delete-data" | "refresh" | "restore-copy" | (typeof ofWhole)[number]
 >;
 
 const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {

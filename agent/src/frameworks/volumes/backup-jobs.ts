@@ -8,7 +8,7 @@ import {
   toJobSpec,
 } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
-import { jobsOf, ownerVariable } from "../../model/volume/volume";
+import { below, jobsOf, ownerVariable } from "../../model/volume/volume";
 import scripts from "./restic/generated.json";
 
 type Script = Exclude<keyof typeof scripts, "common" | "upload">;
@@ -21,7 +21,7 @@ const mountedAt = "/repository";
 
 /** `digest`: as `FrameworkRequest.digest`. */
 export function backupJobs(
-  { name, members, backup, restoreFrom }: ParsedVolume,
+  { name, members, backup, restoreFrom, refreshFrom }: ParsedVolume,
   digest: (text: string) => string,
 ): JobSpec[] {
   const names = jobsOf(name);
@@ -50,12 +50,24 @@ export function backupJobs(
       ...resticJob(names.seed, restoreFrom, "restore", { VOLUME: restoreFrom.volume ?? name }),
       ...restoring,
     });
+  if (refreshFrom) {
+    const env = { VOLUME: refreshFrom.volume ?? name, COVEY_NEWEST: "1" };
+    jobs.push({
+      ...onlyReading(resticJob(names.refresh, refreshFrom, "restore", env)),
+      ...restoring,
+    });
+  }
   return jobs.map((job) =>
     toJobSpec(
       jobSchema.parse({ ...job, env: { ...job.env, [ownerVariable]: name } }),
       (what, value) => digest(digestedText(job.name, what, value)),
     ),
   );
+}
+
+function onlyReading(job: JobInput): JobInput {
+  const volumes = job.container?.volumes?.map((one) => ({ ...one, readOnly: true }));
+  return { ...job, container: { ...job.container, ...(volumes && { volumes }) } };
 }
 
 export function resticJob(
@@ -122,10 +134,4 @@ export function hasBackedUp({ spec, lastSuccessMs = -1 }: JobView): boolean {
 export function repositoryOf({ env, container }: Pick<JobSpec, "env" | "container">): string {
   const [address = "", folder] = [env["RESTIC_REPOSITORY"], container?.volumes?.[0]?.source];
   return folder === undefined ? address : folder + address.slice(mountedAt.length);
-}
-
-/** restic's REST server has only two levels of folders, so a repository on the second gets a neighbour. */
-function below(repository: string, subfolder: string): string {
-  const top = repository.replace(/\/+$/, "");
-  return top + (/^rest:\w+:\/\/[^/]+\/[^/]+\/./.test(top) ? "-" : "/") + subfolder;
 }

@@ -62,17 +62,18 @@ export class BackupRuns implements JobOwner {
 
   private planFor(volume: Volume, job: JobSpec, attempt: ComingAttempt): AttemptPlan {
     if (runVariables.check in job.env) return { spec: job };
-    const { backup, seed } = jobsOf(volume.name);
+    const { backup, seed, refresh } = jobsOf(volume.name);
     // A seed reads another volume's repository, in which this one's former names mean nothing.
     const names = job.name === seed ? [] : (volume.formerNames ?? []);
-    const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
+    const own = { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") };
+    const spec = job.name === refresh ? job : withEnv(job, own);
     if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
     if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec, attempt) };
     const logOf = attempt.env[runVariables.saveLog];
     if (logOf !== undefined) return savingLog(volume, spec, Number(logOf));
     const isDrill = runVariables.drill in attempt.env;
-    const own = flag(isDrill || this.hasLostNode(volume) || hasLostCluster(volume));
-    return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: own })) };
+    const isOwn = flag(isDrill || this.hasLostNode(volume) || hasLostCluster(volume));
+    return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: isOwn })) };
   }
 
   explainExit(job: JobSpec, exitCode: number): string | undefined {

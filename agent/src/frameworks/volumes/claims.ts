@@ -127,10 +127,10 @@ function unentitled(pass: Pass, task: LiveTask): string | undefined {
 }
 
 function emptiesVolume(pass: Pass, task: LiveTask): boolean {
-  const { restore, seed } = jobsOf(pass.volume.name);
+  const { restore, seed, refresh } = jobsOf(pass.volume.name);
   const { labels, env } = task.spec;
-  const job = labels[taskLabels.job];
-  return (job === restore || job === seed) && ownerVariable in env && !readsSnapshot(pass, task);
+  const fills = [restore, seed, refresh].includes(labels[taskLabels.job] ?? "");
+  return fills && ownerVariable in env && !readsSnapshot(pass, task);
 }
 
 /** An instance that was launched before a restore would take the data for what it was then. */

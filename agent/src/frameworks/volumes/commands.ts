@@ -46,6 +46,7 @@ const actionsDone: Readonly<Record<VolumeAction["action"], string>> = {
   "restore-backup": "restored a backup of",
   "restore-time": "restored an earlier time of",
   drill: "began a drill of",
+  refresh: "began a refresh of the scope of",
   "delete-copy": "deleted an old copy of",
   "delete-data": "deleted the data of",
 };

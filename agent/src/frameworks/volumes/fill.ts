@@ -15,6 +15,7 @@ import { findJob } from "./declaration";
 import { isFlushed } from "./mounts";
 import { hasService } from "./move";
 import type { Pass, Step } from "./pass";
+import { awaitsRoom, leftAlone, switchTogether } from "./refresh";
 import { withMember } from "./registry";
 import { switched } from "./restore";
 import {
@@ -106,17 +107,28 @@ export const stage: Step = async (pass) => {
     return next;
   } catch (error) {
     if (pass.hasLasted(failing, true, patienceMs[staged.copy.mark ? "filling" : "making"]))
-      return withoutStaged(member, `its restore failed (${errorMessage(error)})`);
+      return withoutStaged(member, `its ${workOf(staged)} failed (${errorMessage(error)})`);
     // The member itself has no problem if only its drill has one.
     if (staged.drill) return undefined;
     throw error;
   }
 };
 
+function workOf({ refresh }: Staged): string {
+  return refresh ? "refresh" : "restore";
+}
+
 async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> {
+  const { copy, refresh } = staged;
+  const given = refresh && (await leftAlone(pass, staged));
+  if (given) return given;
+  if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is unavailable`);
+  return refresh?.isReady ? switchTogether(pass, staged) : prepare(pass, staged);
+}
+
+async function prepare(pass: Pass, staged: Staged): Promise<Member | undefined> {
   const { member } = pass;
   const { copy, claims } = staged;
-  if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is unavailable`);
   if (!copy.mark) return made(pass, staged);
   if (awaitsBackup(pass, staged)) return undefined;
   const run = await runOf(pass, staged);
@@ -131,6 +143,7 @@ async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> 
 async function made(pass: Pass, staged: Staged): Promise<Member | undefined> {
   const obstacle = obstacleOfCheck(pass, staged);
   if (obstacle !== undefined) return failed(pass, staged, obstacle);
+  if (awaitsRoom(pass, staged)) return undefined;
   const copy = await pass.make(staged.copy, { needsRoom: staged.drill });
   return copy && { ...pass.member, staged: { ...staged, copy } };
 }
@@ -157,6 +170,12 @@ async function succeeded(pass: Pass, staged: Staged, run: RunView): Promise<Memb
   );
   const check = nextCheck(pass, staged);
   if (check) return advanced(member, { staged: { ...staged, check, claims: [] } });
+  if (staged.refresh) {
+    const refresh = { ...staged.refresh, isReady: true };
+    return (await isFlushed(pass, copy))
+      ? { ...member, staged: { ...staged, refresh } }
+      : undefined;
+  }
   const success = successOf(pass, staged);
   if (staged.drill)
     return {
@@ -174,7 +193,7 @@ function claimed(pass: Pass, staged: Staged, run: RunView): Member | undefined {
   const { member, fillers } = pass;
   const lack = staged.drill ? "found no spare capacity" : "did not start";
   if (pass.hasLasted(`unplaced ${run.id}`, fillers.length === 0, patienceMs.placing))
-    return withoutStaged(member, `its restore ${lack} (${run.message})`);
+    return withoutStaged(member, `its ${workOf(staged)} ${lack} (${run.message})`);
   const next = fillers.find(({ node }) => node === staged.copy.node)?.spec.id;
   if (next === undefined || staged.claims.some(({ task }) => task === next)) return undefined;
   return advanced(member, { staged: { ...staged, claims: [{ task: next }] } });

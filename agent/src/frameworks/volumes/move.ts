@@ -135,7 +135,11 @@ function finished({ member, report }: Pass, { other, snapshot, ended }: Move): M
   return advanced(member, { move: undefined, old });
 }
 
-export function hasService({ registry, volume, number }: Pass): boolean {
+export function hasService({
+  registry,
+  volume,
+  number,
+}: Pick<Pass, "registry" | "volume" | "number">): boolean {
   return Object.values(registry.host.desired().services).some(
     ({ instances, volumes }) =>
       instances > number && volumes?.some((one) => one.volume === volume.name && !one.snapshot),

@@ -7,7 +7,13 @@ import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { mountOf } from "../../model/volume/mount";
 import type { ArchiveSource, MakeOrder, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
-import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
+import {
+  type Copy,
+  kindOf,
+  type Member,
+  recordFields,
+  type Volume,
+} from "../../model/volume/record";
 import type { Catalog } from "../../ports/catalog";
 import { every } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
@@ -215,7 +221,7 @@ export function withMember(volume: Volume, number: number, member: Member): Volu
 function endOfStaging({ states: [before] }: Volume, { name, states: [after] }: Volume): Deed[] {
   const { staged } = before ?? {};
   if (!staged || staged.drill || after?.staged?.key === staged.key) return [];
-  const work = staged.imported ? "an import" : "a restore";
+  const work = staged.imported ? "an import" : `a ${kindOf(staged)}`;
   const text =
     after?.restoreId === staged.key
       ? `${work} replaced the data of volume '${name}'`

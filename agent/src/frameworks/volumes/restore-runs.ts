@@ -14,9 +14,10 @@ import { drillDefaults, ownerVariable } from "../../model/volume/volume";
 import { ControlError } from "../../ports/control";
 import type { Registry } from "./registry";
 
-/** A restore in place has no `drill`. */
-export type Work = NonNullable<Member["restore"]> & Pick<Staged, "drill">;
+/** A restore in place has neither `drill` nor `refresh`. */
+export type Work = NonNullable<Member["restore"]> & Pick<Staged, "drill" | "refresh">;
 type Check = NonNullable<Work["check"]>;
+type Step = Work & { readonly check: Check };
 /** A service or job that mounts the volume. */
 type User = ServiceSpec | JobSpec;
 
@@ -27,6 +28,8 @@ interface Seen {
 
 /** A check may use as much memory as its service, but a small cluster could not reserve that twice. */
 const reserved = { cpus: 0.1, memMiB: 256 } as const;
+
+const scrubWithinMs = 6 * 3_600_000;
 
 /** Starts the run of the present step, unless it has begun. Throws Error if the step has no command. */
 export function runOf(seen: Seen & { readonly member: Member }, work: Work): Promise<RunView> {
@@ -44,7 +47,8 @@ export function runOf(seen: Seen & { readonly member: Member }, work: Work): Pro
  * The check after the present step. undefined: the copy is proven. A restore of a plain backup has no
  * check, because after a disaster damaged data is better than none.
  */
-export function nextCheck(seen: Seen, { check, drill, time }: Work): Check | undefined {
+export function nextCheck(seen: Seen, { check, drill, time, refresh }: Work): Check | undefined {
+  if (refresh) return refresh.scrub && !check ? "own" : undefined;
   if (!drill) return time !== undefined && !check ? "system" : undefined;
   const later = { none: ["system", "own"], system: ["own"], own: [] } as const;
   const user = userOf(seen);
@@ -55,7 +59,7 @@ export function nextCheck(seen: Seen, { check, drill, time }: Work): Check | und
 export function obstacleOfCheck(seen: Seen, work: Work): string | undefined {
   try {
     const check = nextCheck(seen, work);
-    if (check) commandAndUser(seen, check);
+    if (check) commandAndUser(seen, { ...work, check });
     return undefined;
   } catch (error) {
     return errorMessage(error);
@@ -80,7 +84,10 @@ export function hasFailed({ state }: RunView): boolean {
   return ["failed", "stopped", "skipped"].includes(state);
 }
 
-export function failureOf({ check, drill, time }: Work, { job, id, message }: RunView): string {
+export function failureOf(work: Work, { job, id, message }: RunView): string {
+  const { check, drill, time, refresh } = work;
+  if (refresh)
+    return `its ${check ? "scrub" : "refresh"} failed (${message}): see 'covey logs ${job}/${id}'`;
   const ofCheck = check === "own" ? "the drill's command" : "its service's check";
   const replay = `the replay up to ${time ?? ""}`;
   const what = check && `${drill ? ofCheck : replay} failed on the restored copy`;
@@ -97,12 +104,14 @@ function variablesOf({ backup, check, drill, time = "" }: Work): Record<string, 
 }
 
 /** undefined: the run goes by the job as it is stored. */
-function definitionOf(seen: Seen, { job: name, check, drill }: Work): JobSpec | undefined {
+function definitionOf(seen: Seen, work: Work): JobSpec | undefined {
+  const { job: name, check, drill, refresh } = work;
   const job = seen.registry.world.jobDefinitions().find((one) => one.name === name);
   if (!job || !(check ?? drill)) return undefined;
   const { timeoutMs } = seen.volume.backup?.drill ?? drillDefaults;
   return {
-    ...(check ? checking(seen, job, check) : job),
+    ...(check ? checking(seen, job, { ...work, check }) : job),
+    ...(refresh && { timeoutMs: scrubWithinMs }),
     ...(drill && { yields: true, mayRepeat: true, timeoutMs }),
   };
 }
@@ -111,9 +120,9 @@ function definitionOf(seen: Seen, { job: name, check, drill }: Work): JobSpec | 
  * The container of the volume's service, with another command. It has no network, no token for Consul,
  * no other volume and no folder of the node, so it cannot reach production.
  */
-function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
+function checking(seen: Seen, job: JobSpec, step: Step): JobSpec {
   const { name: volume } = seen.volume;
-  const { user, program, words } = commandAndUser(seen, check);
+  const { user, program, words } = commandAndUser(seen, step);
   const { name, keep, overlap, missed, killGraceMs, gpus } = job;
   const { image, provision, memMiB, volumes = [] } = user;
   return {
@@ -127,7 +136,7 @@ function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
     cpus: Math.min(user.cpus, reserved.cpus),
     memMiB: Math.min(memMiB, reserved.memMiB),
     memLimitMiB: memoryLimitOf(user),
-    env: { ...user.env, [ownerVariable]: volume, [runVariables.check]: check },
+    env: { ...user.env, [ownerVariable]: volume, [runVariables.check]: step.check },
     container: { ...harmless(user), network: "none", entrypoint: [program] },
     volumes: volumes
       .filter((mount) => mount.volume === volume)
@@ -135,10 +144,12 @@ function checking(seen: Seen, job: JobSpec, check: Check): JobSpec {
   };
 }
 
-function commandAndUser(seen: Seen, check: Check) {
+function commandAndUser(seen: Seen, { check, refresh }: Step) {
   const user = userOf(seen);
-  const [program, ...words] = commandOf(seen.volume, user, check) ?? [];
-  if (!user) throw new Error("no service or job mounts it, so its check has no image: deploy one");
+  const [program, ...words] = refresh?.scrub ?? commandOf(seen.volume, user, check) ?? [];
+  const what = refresh ? "scrub" : "check";
+  if (!user)
+    throw new Error(`no service or job mounts it, so its ${what} has no image: deploy one`);
   if (program !== undefined) return { user, program, words };
   throw new Error(`'${user.name}' cannot replay a log: restore a backup by its id instead`);
 }

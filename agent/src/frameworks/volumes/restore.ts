@@ -7,6 +7,7 @@ import {
   advanced,
   givenUpFor,
   isStaging,
+  kindOf,
   localMiB,
   type Member,
   type OldCopy,
@@ -38,7 +39,7 @@ export function requestRestore(
     throw refusal(volume, "has no 'backup': declare one, with the repository to restore from");
   if (isUnderWay(first, source)) return volume;
   const hasOwnData = !first.restore && volume.states.some(hasData);
-  const node = hasOwnData ? chooseNode(registry, account, volume) : undefined;
+  const node = hasOwnData ? chooseNode(registry, account, volume, volume.backup) : undefined;
   if (node !== undefined) {
     if (isStaging(first)) throw refusal(volume, "is being restored: try again afterwards");
     return withMember(volume, 0, withRestore(registry, volume, { first, node }, source));
@@ -48,7 +49,7 @@ export function requestRestore(
 }
 
 function isUnderWay({ staged }: Member, { backup, time }: Source): boolean {
-  return staged?.backup === backup && staged.time === time && !staged.drill;
+  return staged?.backup === backup && staged.time === time && kindOf(staged) === "restore";
 }
 
 /** The restore takes over the copy of a drill on that node, because there may be no room for both. */
@@ -152,15 +153,22 @@ export function outgoingTasks({ master }: Registry, { states }: Volume): string[
 }
 
 /** The available nodes with the volume's data, and all nodes with room for another copy. */
-function nodesFor(registry: Registry, account: DiskAccount, volume: Volume) {
+function nodesFor(
+  registry: Registry,
+  account: DiskAccount,
+  volume: Volume,
+  freed: readonly string[] = [],
+) {
   const { states, members } = volume;
   const homes = states
     .slice(0, members)
     .flatMap(({ copy }) => (copy && registry.master.isAttached(copy.node) ? copy.node : []));
   const { drill, copy } = states[0]?.staged ?? {};
+  const isFreed = (node: string): boolean =>
+    freed.includes(node) || (!!drill && node === copy?.node);
   const roomy = account
     .free()
-    .filter(({ node, free }) => free.diskMiB >= localMiB(volume) || (drill && node === copy?.node));
+    .filter(({ node, free }) => free.diskMiB >= localMiB(volume) || isFreed(node));
   return { homes, roomy };
 }
 
@@ -194,16 +202,22 @@ export function nodeForDrill(registry: Registry, account: DiskAccount, volume: V
 /**
  * Prefers the nodes that have the data, because a repository in a folder may exist only there.
  * undefined: no member's node is there, and the volume's next task must decide.
+ * `freed`: these nodes are removing a copy of the volume, which makes room.
  */
-function chooseNode(registry: Registry, account: DiskAccount, volume: Volume): string | undefined {
-  const { states, backup } = volume;
+export function chooseNode(
+  registry: Registry,
+  account: DiskAccount,
+  volume: Volume,
+  { repository, freed }: { readonly repository: string; readonly freed?: readonly string[] },
+): string | undefined {
+  const { states } = volume;
   const sizeMiB = localMiB(volume);
-  const { homes, roomy } = nodesFor(registry, account, volume);
+  const { homes, roomy } = nodesFor(registry, account, volume, freed);
   const others = otherHomes(registry, volume, roomy).filter((node) => !homes.includes(node));
   if (homes.length === 0) return others[0];
   if (states.some(({ move }) => move)) throw refusal(volume, "is moving: try again afterwards");
   const near = homes.filter((home) => roomy.some(({ node }) => node === home));
-  const [node] = backup?.repository.startsWith("/") ? near : [...near, ...others];
+  const [node] = repository.startsWith("/") ? near : [...near, ...others];
   // Each member that runs needs room for a new copy.
   if (node !== undefined && near.length + others.length >= homes.length) return node;
   const full = homes.filter((home) => !near.includes(home)).join(", ");
@@ -232,6 +246,6 @@ function otherHomes(
   return nodes.filter((one) => !explainNode(constraints, one) && fits(one)).map(({ node }) => node);
 }
 
-function refusal({ name }: Volume, why: string): ControlError {
+export function refusal({ name }: Volume, why: string): ControlError {
   return new ControlError("conflict", `volume '${name}' ${why}`);
 }

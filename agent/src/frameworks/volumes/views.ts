@@ -7,9 +7,9 @@ import {
   isSwitched,
   type Member,
   type Move,
-  type Restore,
   retired,
   roams,
+  type Staged,
   type Volume,
 } from "../../model/volume/record";
 import { explainFull } from "../../model/volume/shortage";
@@ -21,6 +21,7 @@ import { viewDrill } from "./drills";
 import { hasLogGap } from "./log-gaps";
 import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
+import { viewRefresh } from "./refresh";
 import type { Registry } from "./registry";
 import { outgoingTasks } from "./restore";
 import { viewStandby, viewTakeover } from "./standby-view";
@@ -60,6 +61,7 @@ export function viewVolume(
     ...(job && hasLogGap(job) && { hasLogGap: true }),
     lastRestore: states[0]?.restored,
     drill: viewDrill(volume, registry.host.clock.wallMs()),
+    refresh: viewRefresh(registry, volume),
   };
 }
 
@@ -131,7 +133,9 @@ function restoreState({ registry, volume, number, member }: Seen): Said | undefi
   return ["pending", "it starts empty when member 0 is ready with the restored data"];
 }
 
-function workOf({ job, check }: Restore): string {
+function workOf({ job, check, refresh }: Pick<Staged, "job" | "check" | "refresh">): string {
+  if (refresh?.isReady) return "it waits for the other volumes of its refresh, with";
+  if (refresh && check) return `job '${job}' scrubs`;
   return `job '${job}' ${check ? "replays the log on" : "fills"}`;
 }
 

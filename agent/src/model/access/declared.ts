@@ -30,6 +30,7 @@ export interface Naming {
     { readonly on?: { readonly service?: string | undefined } | undefined } | undefined;
   readonly renamedFrom?: string | undefined;
   readonly restoreFrom?: { readonly volume?: string | undefined } | undefined;
+  readonly refreshFrom?: { readonly volume?: string | undefined } | undefined;
   readonly filling?: string | undefined;
 }
 
@@ -45,6 +46,7 @@ export function referencesOf(spec: Naming): Reference[] {
     ["scale", "service", spec.scale?.on?.service],
     ["renamedFrom", "volume", spec.renamedFrom],
     ["restoreFrom", "volume", spec.restoreFrom?.volume],
+    ["refreshFrom", "volume", spec.refreshFrom?.volume],
     ["fillFrom", "image", ownImageName(filling)],
   ];
   return named.flatMap(([prop, kind, ...names]) =>

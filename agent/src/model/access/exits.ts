@@ -46,10 +46,11 @@ export function exitToNode(
 export function exitOfVolume({
   backup,
   restoreFrom,
+  refreshFrom,
   adopt,
   storage,
 }: VolumeSpec): string | undefined {
-  return firstOf({ backup, restoreFrom, adopt, storage });
+  return firstOf({ backup, restoreFrom, refreshFrom, adopt, storage });
 }
 
 /** The program stays in its container, but could reach, take or block what other scopes have. */

@@ -22,6 +22,8 @@ export const domainPattern: Pattern = {
 /** Only the things of these roles have scopes. */
 const scopedRoles: readonly string[] = ["services", "jobs", "volumes", "images"];
 const ofVolume = /^(backup|restore|seed)-/;
+/** Such a job holds the password of another stage's repository, and its data before the scrub. */
+const ofRefresh = /^refresh-/;
 /** The cluster's own job holds its keys. */
 const ofCluster = "covey-backup";
 
@@ -44,6 +46,7 @@ export function hasDomain(patterns: readonly string[], domain: string): boolean 
 export function isInScopes(scopes: readonly string[], role: string, name: string): boolean {
   const [own = ""] = name.split(/\.|--/, 1);
   if (!scopedRoles.includes(role) || own === ofCluster) return false;
+  if (role === "jobs" && ofRefresh.test(own)) return false;
   const whole = role === "jobs" ? own.replace(ofVolume, "") : own;
   return [...whole.matchAll(/-/g)].some(({ index }) => fitsAny(scopes, whole.slice(0, index)));
 }

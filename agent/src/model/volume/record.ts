@@ -1,6 +1,6 @@
 /** A volume's record in the store. Every step is written here before a node is told to take it. */
 import type { StoredOf } from "../definition/field";
-import { choice, flag, list, object, text, whole } from "../definition/field";
+import { choice, command, flag, list, object, text, whole } from "../definition/field";
 import { volumeFields, volumeForms } from "./volume";
 
 export const count = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
@@ -135,7 +135,7 @@ const restoreFields = {
   key: text({}),
   /** In place of `backup`: the log is replayed up to this time. */
   time: text({ optional: true }),
-  /** The copy is filled, and this check runs on it. `system`: the service's. `own`: the drill's. */
+  /** The copy is filled, and this check runs on it. `system`: the service's. `own`: the drill's, or the scrub. */
   check: choice({ optional: true, words: ["system", "own"] }),
   /** Calendar time. */
   beganMs: whole({ ...count, optional: true }),
@@ -162,6 +162,15 @@ const drillsFields = {
   postponed: text({ optional: true }),
 } as const;
 
+const refreshFields = {
+  /** The names of the volumes that switch together, with this one's. They share the `key`. */
+  together: list({ ...many, of: text({}) }),
+  /** As declared at the start, so that a deploy cannot take the scrub from a copy that is filled. */
+  scrub: command({ optional: true, max: Infinity }),
+  /** The copy is scrubbed, and waits for the others. */
+  isReady: maybe,
+} as const;
+
 const stagedFields = {
   ...restoreFields,
   copy: object({ fields: copyFields }),
@@ -169,6 +178,8 @@ const stagedFields = {
   imported: flag({ optional: true, unless: false }),
   /** The copy is discarded after its checks, and gives way to any other work on the volume. */
   drill: flag({ optional: true, unless: false }),
+  /** The copy gets the newest backup of `refreshFrom`. */
+  refresh: object({ since: "0.6.0", optional: true, fields: refreshFields }),
   /** The tasks of the job that were given the copy. */
   claims: list({ ...many, of: object({ fields: claimFields }) }),
 } as const;
@@ -330,7 +341,7 @@ export function runKeyOf({ restore, copy, staged }: Member): string {
   return `${key}${id.slice(0, id.length - check.length)}${check}`;
 }
 
-/** Whether a restore or an import is filling a second copy. A drill does not count. */
+/** Whether a restore, a refresh or an import is filling a second copy. A drill does not count. */
 export function isStaging({ staged }: Member): boolean {
   return staged !== undefined && !staged.drill;
 }
@@ -363,8 +374,13 @@ export function withoutStaged(member: Member, why: string): Member {
 
 /** For `withoutStaged`. */
 export function givenUpFor({ staged }: Member, other: string): string {
-  const work = staged?.imported ? "import" : staged?.drill ? "drill" : "restore";
-  return `its ${work} was given up for ${other}`;
+  return `its ${kindOf(staged)} was given up for ${other}`;
+}
+
+/** In messages: the work that fills this copy. */
+export function kindOf(staged: Staged | undefined): "import" | "drill" | "refresh" | "restore" {
+  if (staged?.refresh) return "refresh";
+  return staged?.imported ? "import" : staged?.drill ? "drill" : "restore";
 }
 
 /** The volume without its drill, if one is under way. */

@@ -160,6 +160,22 @@ const restoreFields = {
   }),
 } as const;
 
+const refreshFields = {
+  ...repositoryFields,
+  subfolder,
+  volume: restoreFields.volume,
+  scrub: command({
+    optional: true,
+    max: taskLimits.commandWords,
+    says: "Changes the restored copy before any other task gets it, in a container like those of the volume's service, but without a network. The refresh fails unless it exits with 0.",
+  }),
+  withoutScrub: flag({
+    optional: true,
+    unless: false,
+    says: "In place of `scrub`: the volume's tasks may see the original data.",
+  }),
+} as const;
+
 /** A named piece of storage that outlives the tasks which mount it. */
 export const volumeFields = {
   name: text({
@@ -263,6 +279,12 @@ export const volumeFields = {
     fields: restoreFields,
     says: "A new volume starts with this backup, which may come from another cluster.",
   }),
+  refreshFrom: object({
+    optional: true,
+    fields: refreshFields,
+    since: "0.6.0",
+    says: "`covey volumes refresh` replaces its data with the newest backup of this other volume, which may be in another cluster. A deploy copies nothing.",
+  }),
   onNodeGone: choice({
     words: ["wait", "restore"],
     default: "wait",
@@ -296,6 +318,10 @@ export const volumeInputFields = {
     ...volumeFields.restoreFrom,
     fields: { ...restoreFields, ...credentialFields },
   }),
+  refreshFrom: object({
+    ...volumeFields.refreshFrom,
+    fields: { ...refreshFields, ...credentialFields },
+  }),
 } as const;
 
 export const fillingOffered = "offered";
@@ -309,9 +335,20 @@ export const fillingField = text({
 
 export type VolumeInput = InputOf<typeof volumeInputFields>;
 
-/** `restore` reads the volume's own backups, `seed` those of `restoreFrom`. */
-export function jobsOf(volume: string): Record<"backup" | "restore" | "seed", string> {
-  return { backup: `backup-${volume}`, restore: `restore-${volume}`, seed: `seed-${volume}` };
+/** `restore` reads the volume's own backups, `seed` those of `restoreFrom`, `refresh` those of `refreshFrom`. */
+export function jobsOf(volume: string): Record<"backup" | "restore" | "seed" | "refresh", string> {
+  return {
+    backup: `backup-${volume}`,
+    restore: `restore-${volume}`,
+    seed: `seed-${volume}`,
+    refresh: `refresh-${volume}`,
+  };
+}
+
+/** restic's REST server has only two levels of folders, so a repository on the second gets a neighbour. */
+export function below(repository: string, subfolder: string): string {
+  const top = repository.replace(/\/+$/, "");
+  return top + (/^rest:\w+:\/\/[^/]+\/[^/]+\/./.test(top) ? "-" : "/") + subfolder;
 }
 
 /** The label in DNS of a member of a volume with `names`. */

@@ -70,6 +70,7 @@ const toNode: Rows = {
   ],
   backup: ["volumes", { backup: repository }],
   restoreFrom: ["volumes", { restoreFrom: repository }],
+  refreshFrom: ["volumes", { refreshFrom: { ...repository, withoutScrub: true } }],
   adopt: ["volumes", { adopt: "docker-volume" }],
   storage: ["volumes", { storage: "pr-2-storage" }],
 };

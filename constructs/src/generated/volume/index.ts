@@ -69,6 +69,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly owner?: string;
   /**
+  * `covey volumes refresh` replaces its data with the newest backup of this other volume, which may be in another cluster. A deploy copies nothing.
+  */
+  readonly refreshFrom?: VolumeRefreshFrom;
+  /**
   * The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.
   */
   readonly renamedFrom?: string;
@@ -1164,6 +1168,358 @@ export class VolumeConstraintsList extends cdktf.ComplexList {
     return new VolumeConstraintsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
   }
 }
+export interface VolumeRefreshFrom {
+  /**
+  * Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`.
+  */
+  readonly credentials?: { [key: string]: string };
+  /**
+  * An image with `ssh`, the tools of BusyBox and restic 0.14 or later. Sparse files need 0.15.
+  */
+  readonly image?: string;
+  /**
+  * Memory for restic.
+  */
+  readonly memoryMib?: number;
+  /**
+  * Encrypts the repository. Keep it outside the cluster: no backup can be read without it.
+  */
+  readonly password: string;
+  /**
+  * A restic repository: a folder that exists on the nodes, `sftp:USER@HOST:PATH`, `s3:HOST/BUCKET` or `rest:URL`.
+  */
+  readonly repository: string;
+  /**
+  * Changes the restored copy before any other task gets it, in a container like those of the volume's service, but without a network. The refresh fails unless it exits with 0.
+  */
+  readonly scrub?: string[];
+  /**
+  * The repository is in this folder below `repository`, which the first backup makes. On the second level of a REST server it is beside it, after a hyphen.
+  */
+  readonly subfolder?: string;
+  /**
+  * The volume that was backed up. Default: this one's name.
+  */
+  readonly volume?: string;
+  /**
+  * In place of `scrub`: the volume's tasks may see the original data.
+  */
+  readonly withoutScrub?: boolean | cdktf.IResolvable;
+}
+
+export function volumeRefreshFromToTerraform(struct?: VolumeRefreshFrom | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    credentials: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.credentials),
+    image: cdktf.stringToTerraform(struct!.image),
+    memory_mib: cdktf.numberToTerraform(struct!.memoryMib),
+    password: cdktf.stringToTerraform(struct!.password),
+    repository: cdktf.stringToTerraform(struct!.repository),
+    scrub: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.scrub),
+    subfolder: cdktf.stringToTerraform(struct!.subfolder),
+    volume: cdktf.stringToTerraform(struct!.volume),
+    without_scrub: cdktf.booleanToTerraform(struct!.withoutScrub),
+  }
+}
+
+
+export function volumeRefreshFromToHclTerraform(struct?: VolumeRefreshFrom | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    credentials: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.credentials),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
+    },
+    image: {
+      value: cdktf.stringToHclTerraform(struct!.image),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    memory_mib: {
+      value: cdktf.numberToHclTerraform(struct!.memoryMib),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    password: {
+      value: cdktf.stringToHclTerraform(struct!.password),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    repository: {
+      value: cdktf.stringToHclTerraform(struct!.repository),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    scrub: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.scrub),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    subfolder: {
+      value: cdktf.stringToHclTerraform(struct!.subfolder),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    volume: {
+      value: cdktf.stringToHclTerraform(struct!.volume),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    without_scrub: {
+      value: cdktf.booleanToHclTerraform(struct!.withoutScrub),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class VolumeRefreshFromOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): VolumeRefreshFrom | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._credentials !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.credentials = this._credentials;
+    }
+    if (this._image !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.image = this._image;
+    }
+    if (this._memoryMib !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.memoryMib = this._memoryMib;
+    }
+    if (this._password !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.password = this._password;
+    }
+    if (this._repository !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.repository = this._repository;
+    }
+    if (this._scrub !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.scrub = this._scrub;
+    }
+    if (this._subfolder !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.subfolder = this._subfolder;
+    }
+    if (this._volume !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.volume = this._volume;
+    }
+    if (this._withoutScrub !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.withoutScrub = this._withoutScrub;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: VolumeRefreshFrom | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._credentials = undefined;
+      this._image = undefined;
+      this._memoryMib = undefined;
+      this._password = undefined;
+      this._repository = undefined;
+      this._scrub = undefined;
+      this._subfolder = undefined;
+      this._volume = undefined;
+      this._withoutScrub = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._credentials = value.credentials;
+      this._image = value.image;
+      this._memoryMib = value.memoryMib;
+      this._password = value.password;
+      this._repository = value.repository;
+      this._scrub = value.scrub;
+      this._subfolder = value.subfolder;
+      this._volume = value.volume;
+      this._withoutScrub = value.withoutScrub;
+    }
+  }
+
+  // credentials - computed: false, optional: true, required: false
+  private _credentials?: { [key: string]: string };
+  public get credentials() {
+    return this.getStringMapAttribute('credentials');
+  }
+  public set credentials(value: { [key: string]: string }) {
+    this._credentials = value;
+  }
+  public resetCredentials() {
+    this._credentials = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get credentialsInput() {
+    return this._credentials;
+  }
+
+  // image - computed: true, optional: true, required: false
+  private _image?: string;
+  public get image() {
+    return this.getStringAttribute('image');
+  }
+  public set image(value: string) {
+    this._image = value;
+  }
+  public resetImage() {
+    this._image = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get imageInput() {
+    return this._image;
+  }
+
+  // memory_mib - computed: true, optional: true, required: false
+  private _memoryMib?: number;
+  public get memoryMib() {
+    return this.getNumberAttribute('memory_mib');
+  }
+  public set memoryMib(value: number) {
+    this._memoryMib = value;
+  }
+  public resetMemoryMib() {
+    this._memoryMib = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get memoryMibInput() {
+    return this._memoryMib;
+  }
+
+  // password - computed: false, optional: false, required: true
+  private _password?: string;
+  public get password() {
+    return this.getStringAttribute('password');
+  }
+  public set password(value: string) {
+    this._password = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get passwordInput() {
+    return this._password;
+  }
+
+  // repository - computed: false, optional: false, required: true
+  private _repository?: string;
+  public get repository() {
+    return this.getStringAttribute('repository');
+  }
+  public set repository(value: string) {
+    this._repository = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get repositoryInput() {
+    return this._repository;
+  }
+
+  // scrub - computed: false, optional: true, required: false
+  private _scrub?: string[];
+  public get scrub() {
+    return this.getListAttribute('scrub');
+  }
+  public set scrub(value: string[]) {
+    this._scrub = value;
+  }
+  public resetScrub() {
+    this._scrub = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scrubInput() {
+    return this._scrub;
+  }
+
+  // subfolder - computed: false, optional: true, required: false
+  private _subfolder?: string;
+  public get subfolder() {
+    return this.getStringAttribute('subfolder');
+  }
+  public set subfolder(value: string) {
+    this._subfolder = value;
+  }
+  public resetSubfolder() {
+    this._subfolder = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get subfolderInput() {
+    return this._subfolder;
+  }
+
+  // volume - computed: false, optional: true, required: false
+  private _volume?: string;
+  public get volume() {
+    return this.getStringAttribute('volume');
+  }
+  public set volume(value: string) {
+    this._volume = value;
+  }
+  public resetVolume() {
+    this._volume = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get volumeInput() {
+    return this._volume;
+  }
+
+  // without_scrub - computed: false, optional: true, required: false
+  private _withoutScrub?: boolean | cdktf.IResolvable;
+  public get withoutScrub() {
+    return this.getBooleanAttribute('without_scrub');
+  }
+  public set withoutScrub(value: boolean | cdktf.IResolvable) {
+    this._withoutScrub = value;
+  }
+  public resetWithoutScrub() {
+    this._withoutScrub = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get withoutScrubInput() {
+    return this._withoutScrub;
+  }
+}
 export interface VolumeRestoreFrom {
   /**
   * Which of its backups.
@@ -1704,6 +2060,7 @@ export class Volume extends cdktf.TerraformResource {
     this._onDestroy = config.onDestroy;
     this._onNodeGone = config.onNodeGone;
     this._owner = config.owner;
+    this._refreshFrom.internalValue = config.refreshFrom;
     this._renamedFrom = config.renamedFrom;
     this._replaceAfterMs = config.replaceAfterMs;
     this._restoreFrom.internalValue = config.restoreFrom;
@@ -1967,6 +2324,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._owner;
   }
 
+  // refresh_from - computed: false, optional: true, required: false
+  private _refreshFrom = new VolumeRefreshFromOutputReference(this, "refresh_from");
+  public get refreshFrom() {
+    return this._refreshFrom;
+  }
+  public putRefreshFrom(value: VolumeRefreshFrom) {
+    this._refreshFrom.internalValue = value;
+  }
+  public resetRefreshFrom() {
+    this._refreshFrom.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get refreshFromInput() {
+    return this._refreshFrom.internalValue;
+  }
+
   // renamed_from - computed: false, optional: true, required: false
   private _renamedFrom?: string;
   public get renamedFrom() {
@@ -2198,6 +2571,7 @@ export class Volume extends cdktf.TerraformResource {
       on_destroy: cdktf.stringToTerraform(this._onDestroy),
       on_node_gone: cdktf.stringToTerraform(this._onNodeGone),
       owner: cdktf.stringToTerraform(this._owner),
+      refresh_from: volumeRefreshFromToTerraform(this._refreshFrom.internalValue),
       renamed_from: cdktf.stringToTerraform(this._renamedFrom),
       replace_after_ms: cdktf.numberToTerraform(this._replaceAfterMs),
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
@@ -2305,6 +2679,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      refresh_from: {
+        value: volumeRefreshFromToHclTerraform(this._refreshFrom.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "VolumeRefreshFrom",
       },
       renamed_from: {
         value: cdktf.stringToHclTerraform(this._renamedFrom),

@@ -41,7 +41,9 @@ export function useOf(
 
 /** The things whose consent counts. A system shares its backups by its service, so that nobody may mount its data. */
 export function grantorsOf({ prop, thing }: Use): Thing[] {
-  const system = prop === "restoreFrom" ? thingTypes["covey_service"] : undefined;
+  const system = ["restoreFrom", "refreshFrom"].includes(prop)
+    ? thingTypes["covey_service"]
+    : undefined;
   return system ? [thing, thingOf(system, { ...thing })] : [thing];
 }
 

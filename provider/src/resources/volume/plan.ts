@@ -141,7 +141,7 @@ function warnOfLateSeed({ diagnostics }: Context, volume: VolumeModel, prior?: V
   if (prior?.nodes?.length && volume.restore_from && !prior.restore_from)
     diagnostics.warn(
       `Volume '${volume.name}' is not restored`,
-      `restore_from fills only a new volume, and this one has data. Give it that repository as its 'backup', and run 'covey volumes restore ${volume.name} --backup ID'.`,
+      `restore_from fills only a new volume, and this one has data. Give it that repository as its 'backup', and run 'covey volumes restore ${volume.name} --backup ID'. For a staging, use refresh_from instead.`,
     );
 }
 

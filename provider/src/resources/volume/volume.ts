@@ -86,7 +86,7 @@ export const volumeResource = withProviderData<ProviderData>().resource({
 /** The cluster shows no secrets of repositories, so those come from the state. */
 function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | null): VolumeModel {
   const found = modelOf(volumeInputFields, view.spec, state);
-  const { backup, restore_from: source } = found;
+  const { backup, restore_from: source, refresh_from: original } = found;
   return {
     ...found,
     ...wishesOf(state),
@@ -98,6 +98,7 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
       notify: state?.backup?.notify ?? null,
     },
     restore_from: source && { ...source, ...secretsOf(state?.restore_from) },
+    refresh_from: original && { ...original, ...secretsOf(state?.refresh_from) },
   };
 }
 
@@ -107,7 +108,7 @@ function wishesOf(state: VolumeModel | null) {
   return { fill_from, without_backup, start_empty };
 }
 
-function secretsOf(prior: VolumeModel["backup" | "restore_from"] | undefined) {
+function secretsOf(prior: VolumeModel["backup" | "restore_from" | "refresh_from"] | undefined) {
   return { password: prior?.password ?? "", credentials: prior?.credentials ?? null };
 }
 

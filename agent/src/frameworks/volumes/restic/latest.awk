@@ -10,5 +10,5 @@ END {
   if (data == "") exit
   since = data == own ? last[own] : first[data]
   for (other in first) if (other != data && (anew[data] || last[other] > since)) ambiguous = 1
-  print ambiguous && !(only_own && data == own) ? "ambiguous" : id[data]
+  print ambiguous && !newest && !(only_own && data == own) ? "ambiguous" : id[data]
 }

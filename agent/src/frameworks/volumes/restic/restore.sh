@@ -3,6 +3,7 @@
 #
 # BACKUP: an id, or "latest".
 # COVEY_OWN_DATA: the volume's node or cluster is gone, so "latest" means the data that the volume had.
+# COVEY_NEWEST: a refresh copies the data that was backed up last, so "latest" is never ambiguous.
 # COVEY_RESTORE_TIME, COVEY_RESTORE_SECONDS: in place of BACKUP. The last backup before that time is restored,
 #   and the archives of the next ones go to /data/replay/1, /data/replay/2 and so on.
 : "${BACKUP:=}" "${COVEY_RESTORE_TIME:=}"
@@ -27,7 +28,8 @@ elif [ "$BACKUP" = latest ]; then
   read_backups
   with_sizes </tmp/backups >/tmp/sized
   show </tmp/sized
-  backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" "$(cat ./latest.awk)" /tmp/sized)
+  backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" -v newest="${COVEY_NEWEST:-}" \
+    "$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
   if [ -z "$backup" ] && [ -n "${COVEY_DRILL:-}" ]; then echo "All backups are empty, so the drill has no file to try." && exit; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
