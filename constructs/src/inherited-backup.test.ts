@@ -80,3 +80,40 @@ it("backs up each system that can be, also in a scope, and asks nothing for the 
   expect(find("volume", "stage-db")["backup"]).toMatchObject({ point_in_time: true, drill: {} });
   expect(JSON.stringify(find("volume", "cache")["backup"])).toContain("is-current");
 });
+
+describe("refreshFrom", () => {
+  it("reads the repository of the named volume, and backs up into its own", () => {
+    expect(volumeOf({ refreshFrom: { volume: "live", scrub: false } })).toMatchObject({
+      backup: { subfolder: "volume-files" },
+      refresh_from: { volume: "live", subfolder: "volume-live", without_scrub: true },
+    });
+  });
+
+  it.each([
+    [{ scrub: false }, "names this volume itself"],
+    [{ volume: "files", scrub: false }, "names this volume itself"],
+    [{ volume: "live", scrub: [] }, "has no scrub"],
+    [{ volume: "live" }, "has no scrub"],
+  ])("refuses %j", (refreshFrom, refusal) => {
+    expect(() => volumeOf({ refreshFrom: refreshFrom as never })).toThrow(refusal);
+  });
+
+  it("of a system runs the scrub within the system's own command, also without one", () => {
+    const scrubOf = (scrub: readonly string[] | false) => {
+      const refreshFrom = { volume: "live", scrub };
+      const declare = (cluster: Cluster) => cluster.addPostgres("db", { refreshFrom });
+      return synthesized(declare, { backup: shared })("volume", "db")["refresh_from"];
+    };
+    const own = [
+      "env",
+      "PYTHONPATH=/program",
+      "python3",
+      "-B",
+      "-c",
+      expect.stringContaining("PURGE"),
+    ] as unknown[];
+    expect(scrubOf(["psql"])).toMatchObject({ scrub: [...own, "psql"] });
+    expect(scrubOf(false)).toMatchObject({ scrub: own });
+    expect(() => scrubOf([])).toThrow("has no scrub");
+  });
+});

@@ -1,6 +1,14 @@
 /** How a volume gets its repository: from its own props, or from the cluster's one `backup`. */
 import { given } from "./given";
-import type { Backup, BackupTerms, Place, Repository, RestoreSource } from "./volume-backup";
+import { isLate } from "./late";
+import type {
+  Backup,
+  BackupTerms,
+  Place,
+  RefreshSource,
+  Repository,
+  RestoreSource,
+} from "./volume-backup";
 
 /** The part of a cluster's `backup` that its volumes inherit. */
 export type SharedBackup = Omit<
@@ -19,6 +27,7 @@ interface Named {
   readonly renamedFrom?: string;
   readonly backup?: BackupTerms | false;
   readonly restoreFrom?: RestoreSource;
+  readonly refreshFrom?: RefreshSource;
 }
 
 /** @throws Error if its `backup` has no repository, and the cluster has none */
@@ -42,6 +51,32 @@ export function sourceOf(
   const known =
     volume === name ? ownBackup : home.volumes.find((one) => one.name === volume)?.backup;
   return { ...(known ?? inherited(`volume '${name}': restoreFrom`, volume, home)), ...source };
+}
+
+/** @throws Error if its `refreshFrom` leads to its own backups, or says nothing about a scrub */
+export function originalOf(
+  { name, refreshFrom: source }: Named,
+  home: BackupHome,
+): (RefreshSource & Place) | undefined {
+  if (!source) return undefined;
+  const title = `volume '${name}': refreshFrom`;
+  if (!saysScrub(source))
+    throw new Error(
+      `${title} has no scrub, so its apps would see the original data; add the command that scrubs it, or scrub: false`,
+    );
+  if (hasRepository(name, "refreshFrom", source)) return source;
+  const { volume = name } = source;
+  if (volume === name)
+    throw new Error(
+      `${title} names this volume itself; remove it from the stage that has the original, or name the other volume, or the repository of the other cluster`,
+    );
+  const known = home.volumes.find((one) => one.name === volume)?.backup;
+  return { ...(known ?? inherited(title, volume, home)), ...source };
+}
+
+/** Whether it has a command or `false`. A program that runs without a type check may have neither. */
+export function saysScrub({ scrub }: Partial<RefreshSource>): boolean {
+  return scrub === false || isLate(scrub) || Boolean(scrub?.length);
 }
 
 /** Each volume gets a repository of its own, because restic locks one while it prunes. */

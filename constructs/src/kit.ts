@@ -44,6 +44,7 @@ export type {
   Drill,
   Interval,
   Repository,
+  RefreshSource,
   RestoreSource,
 } from "./volume-backup";
 export { atLeast } from "./workload";

@@ -440,6 +440,7 @@ describe("whatever Terraform knows only later", () => {
       },
       fillFrom: "/files",
       restoreFrom: { ...place, volume: "v", backup: "latest" },
+      refreshFrom: { ...place, volume: "v", scrub: ["s"] },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
       clusterIn(scope).addVolume(name, props);

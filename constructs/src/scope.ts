@@ -92,7 +92,7 @@ export class Scope extends SystemTarget {
     return this.#ground.addJob(this.#newName(name), this.#resolved(`job '${name}'`, props));
   }
 
-  /** Adds a volume. Its `renamedFrom` and `restoreFrom` take whole names. */
+  /** Adds a volume. Its `renamedFrom`, `restoreFrom` and `refreshFrom` take whole names. */
   addVolume<Text extends string>(
     name: string,
     written: Written<DataVolumeProps, Text>,

@@ -48,6 +48,7 @@ export const volumeUnits: Units<DataVolumeProps> = {
   standby: { every: "time" },
   backup: backupUnits,
   restoreFrom: { memory: "size" },
+  refreshFrom: { memory: "size" },
 };
 
 /** For `inFull`, in a system that takes `MemberProps`. */

@@ -91,6 +91,17 @@ export interface RestoreSource extends Partial<Repository> {
   readonly time?: string;
 }
 
+/** Without `repository`, it is the one into which this program backs that volume up. */
+export interface RefreshSource extends Partial<Repository> {
+  /** The whole name of the volume or system that has the original data. @default the same name, in another cluster */
+  readonly volume?: string;
+  /**
+   * Changes the restored copy before any app gets it, in a container like those of the volume's service,
+   * but without a network. The refresh fails unless it exits with 0. With `false`, apps see the original data.
+   */
+  readonly scrub: readonly string[] | false;
+}
+
 export function repositoryConfig(
   place: Place,
 ): Pick<

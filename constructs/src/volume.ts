@@ -5,14 +5,14 @@ import { Construct } from "./engine";
 import { Volume as VolumeResource } from "./generated/volume";
 import { given } from "./given";
 import { fromStack } from "./image";
-import { type BackupHome, backupOf, sourceOf } from "./inherited-backup";
+import { type BackupHome, backupOf, originalOf, sourceOf } from "./inherited-backup";
 import { literal, readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
 import { sharingConfig } from "./sharing";
 import type { Size } from "./size";
 import { backupConfig, durationOf, repositoryConfig } from "./volume-backup";
-import type { Backup, BackupTerms, Interval, RestoreSource } from "./volume-backup";
+import type { Backup, BackupTerms, Interval, RefreshSource, RestoreSource } from "./volume-backup";
 import type { InCluster, VolumeMount } from "./workload";
 
 /** A storage that several nodes reach, such as the result of `addCeph`. */
@@ -98,6 +98,12 @@ export interface DataVolumeProps {
    * @default it starts empty
    */
   readonly restoreFrom?: RestoreSource;
+  /**
+   * `covey volumes refresh` replaces its data with the newest backup of that volume, as for a staging. A
+   * deploy copies nothing.
+   * @default it cannot be refreshed
+   */
+  readonly refreshFrom?: RefreshSource;
   /** The reaction when its node is declared gone, and it has no standby copy. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
   /**
@@ -144,6 +150,7 @@ export class DataVolume extends Construct {
       ...given(config, "renamedFrom", "names", "essential", "startEmpty", "survives"),
       ...fillConfig(this, config),
       ...standbyConfig(config),
+      ...refreshConfig(config, home),
       ...(storage && { storage: storage.storageName }),
       ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
@@ -177,6 +184,13 @@ export class DataVolume extends Construct {
 function standbyConfig({ standby }: DataVolumeProps) {
   if (standby === undefined) return {};
   return standby ? { standbyEveryMs: durationOf(standby.every).toMilliseconds() } : { standby };
+}
+
+function refreshConfig(config: DataVolumeProps & InCluster, home: BackupHome) {
+  const source = originalOf(config, home);
+  if (!source) return {};
+  const scrub = source.scrub ? { scrub: source.scrub as string[] } : { withoutScrub: true };
+  return { refreshFrom: { ...repositoryConfig(source), ...given(source, "volume"), ...scrub } };
 }
 
 function fillConfig(scope: Construct, { name, fillFrom }: DataVolumeProps & InCluster) {

@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { dependOn } from "../depend-on";
 import { File } from "../file";
 import { given } from "../given";
-import { checked, holdsAny } from "../late";
+import { saysScrub } from "../inherited-backup";
+import { checked, holdsAny, isLate } from "../late";
 import type { Service, ServiceProps, SystemPart } from "../service";
 import type { Size } from "../size";
 import { memberUnits, serviceUnits, volumeUnits } from "../units";
@@ -70,6 +71,12 @@ export interface MemberDefinition
    */
   readonly checkCopy?: readonly string[];
   /**
+   * Runs on the copy of a refresh, in such a container. The words of `refreshFrom.scrub` follow its own, so it
+   * can start the server for them. It runs without further words for `scrub: false`.
+   * @default the user's command runs alone, on the files
+   */
+  readonly scrubCopy?: readonly string[];
+  /**
    * With `backup.pointInTime`: runs in a member when a backup of it is stored. It sees the same
    * `COVEY_BACKUP` as that backup's `check`.
    * @default none
@@ -127,6 +134,7 @@ export class MemberSet {
     this.volume = cluster.addVolume(name, {
       ...(definition.disposable && { backup: false }),
       ...volume,
+      ...withScrub(this.title, volume.refreshFrom, definition.scrubCopy),
       ...given(props, "size", "startEmpty", ...volumeProps),
       ...(formerVolume !== undefined && { renamedFrom: formerVolume }),
       members: this.members,
@@ -194,7 +202,7 @@ export class MemberSet {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
     const { passwords: _passwords, after: _after, formerImages, mayChangeImage, ...withOwn } = more;
-    const { chosenPorts, checkCopy, afterBackup, ...service } = withOwn;
+    const { chosenPorts, checkCopy, scrubCopy: _scrubCopy, afterBackup, ...service } = withOwn;
     return {
       killGraceMs: 60_000,
       ...service,
@@ -256,6 +264,22 @@ function withRename(title: string, props: MemberProps, all: MemberDefinition): M
     env: { ...rest.env, RENAMED_FROM: props.renamedFrom },
     files: { ...rest.files, [script]: File.program(afterRename) },
   };
+}
+
+function withScrub(
+  title: string,
+  source: DataVolumeProps["refreshFrom"],
+  first: readonly string[] | undefined,
+): Pick<DataVolumeProps, "refreshFrom"> {
+  // The volume refuses a missing or empty scrub.
+  if (!source || !first || !saysScrub(source)) return {};
+  const own = source.scrub || [];
+  // Such a list could turn out empty, and nothing would notice that behind the system's own words.
+  if (isLate(own))
+    throw new Error(
+      `${title}: refreshFrom.scrub is a list that is known only later; write the list itself, whose words may be late`,
+    );
+  return { refreshFrom: { ...source, scrub: [...first, ...own] } };
 }
 
 function variablesForAgents(

@@ -20,8 +20,9 @@ import { versionCheck } from "./minor-version/minor-version";
 import { ignoredParameters, urlQueryOf } from "./parameters";
 import { archiveEnv, backupOf, recoveryOf, type RecoveryProps } from "./point-in-time";
 import { python } from "./python";
+import { scrubCommand } from "./refresh/refresh";
 
-const ofData = ["snapshots", "restoreFrom", "renamedFrom"] as const;
+const ofData = ["snapshots", "restoreFrom", "refreshFrom", "renamedFrom"] as const;
 
 export interface PostgresProps
   extends
@@ -151,6 +152,7 @@ function membersOf(name: string, props: PostgresProps, port: number): MemberDefi
     program: join(__dirname, "program"),
     start: python("start.py"),
     checkCopy: python("check_copy.py"),
+    scrubCopy: scrubCommand(),
     afterBackup: python("after_backup.py"),
     sharedPorts: [port],
     ports: ["api", "status"].map((name) => ({ name, port: 0 })),

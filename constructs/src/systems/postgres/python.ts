@@ -6,7 +6,7 @@ export function python(file: string, ...words: string[]): string[] {
   return ["python3", "-B", `/program/${file}`, ...words];
 }
 
-/** The text of a program for a member of an earlier deploy, which does not have the file. */
+/** The text of a program for a container that does not have the file, such as a member of an earlier deploy. */
 export function inlined(file: string): string {
   return literal(readFileSync(file, "utf8").replaceAll(/\r|^\s*#.*\n/gm, ""));
 }

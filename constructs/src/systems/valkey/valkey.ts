@@ -25,7 +25,7 @@ import type {
 import { defaultImages } from "../default-images";
 import { settingsFile, type ValkeySettings } from "./settings";
 
-const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
+const ofData = ["snapshots", "backup", "restoreFrom", "refreshFrom", "renamedFrom"] as const;
 
 export interface ValkeyProps
   extends MemberProps, IsolatedProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
