@@ -85,10 +85,13 @@ def scrub(command):
             if command:
                 run(command)
                 in_each_database(PURGE)
+        # The log has the former rows too. After a clean shutdown, the data needs none of it.
+        subprocess.run([data.program("pg_resetwal"), data.DATA], check=True)
+        # Patroni starts the data as a standby, which refuses the wal_level that the reset has noted.
+        with lone_server.running():
+            pass
     except NoStart as error:
         raise Failed(f"PostgreSQL does not start from the backup ({error}): run a drill of the original.") from None
-    # The log has the former rows too. After a clean shutdown, the data needs none of it.
-    subprocess.run([data.program("pg_resetwal"), data.DATA], check=True)
     data.say("the copy is scrubbed" if command else "the copy has the original's rows")
 
 
