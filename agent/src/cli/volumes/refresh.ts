@@ -51,11 +51,13 @@ export async function refresh(
     all.filter(({ refresh: own }) => own && own.id === id && (phase ?? own.phase) === own.phase);
   let all = await look();
   while (inPhase(all, "staging").length > 0) all = await look();
-  if (inPhase(all).length === 0) throw failure(all);
+  const switched = inPhase(all).map(({ spec }) => spec.name);
+  if (switched.length === 0) throw failure(all);
   const deadline = AbortSignal.timeout(startWithinMs);
   while (inPhase(all, "starting").length > 0 && !deadline.aborted) all = await look();
   const late = inPhase(all, "starting").map(({ spec }) => `'${spec.name}'`);
-  if (late.length === 0) return inPhase(all);
+  // The next refresh may have begun meanwhile.
+  if (late.length === 0) return all.filter(({ spec }) => switched.includes(spec.name));
   throw new Error(
     `all volumes have the new data, but no service is ready on ${late.join(", ")} after ${startWithinMs / 1000} s: 'covey status' says why`,
   );
