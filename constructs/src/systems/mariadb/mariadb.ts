@@ -17,7 +17,7 @@ import { recipeImage } from "../recipe-image";
 import { MariaDbDatabase, whyReserved } from "./database";
 import { type MariaDbSettings, settingsFile } from "./settings";
 
-const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
+const ofData = ["snapshots", "backup", "restoreFrom", "refreshFrom", "renamedFrom"] as const;
 
 export interface MariaDbProps
   extends
@@ -127,6 +127,7 @@ function memberOf(name: string, props: MariaDbProps, port: number): MemberDefini
     },
     start: ["sh", "/program/start.sh"],
     checkCopy: ["sh", "/program/check-copy.sh"],
+    scrubCopy: ["sh", "/program/check-copy.sh"],
     sharedPorts: [port],
     passwords: { password },
     keepsFormer: ["password"],
