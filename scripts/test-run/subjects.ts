@@ -291,7 +291,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes volume-data standby standby-power restores drills point-in-time model-seeds worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data standby standby-power restores drills refresh point-in-time model-seeds worst-days backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [
@@ -369,7 +369,7 @@ export const subjects: readonly Subject[] = [
   {
     sources: [...system("postgres"), ...below("constructs", "systems/app-database.ts")],
     tests:
-      "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time model-seeds worst-days",
+      "postgres postgres-members postgres-databases postgres-drivers postgres-care postgres-versions data-safety-current point-in-time model-seeds worst-days refresh",
   },
   {
     sources: [
