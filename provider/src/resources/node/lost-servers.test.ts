@@ -1,5 +1,6 @@
 import type { VolumeView } from "@covey/agent/contract";
-import { type LostServers, ofData, ofMajority } from "./lost-servers";
+import type { LostServers } from "../plan/lost-servers";
+import { ofData, ofMajority } from "./lost-servers";
 
 const voters = ["n1", "n2", "n3"];
 

@@ -3,31 +3,16 @@
  * destroys a server before it updates the node, so only the plan can stop that. The provider sees no other
  * resource: it knows a replaced server only by values of its node that the plan does not know yet.
  */
-import type { MemberView, VolumeMemberView, VolumeView } from "@covey/agent/contract";
+import type { VolumeMemberView, VolumeView } from "@covey/agent/contract";
 import { isUnknown } from "../../plugin";
 import { decodeJoinKey } from "../keys/join-key";
 import { type Finding, refusal } from "../plan/finding";
+import type { ClusterNow, LostServers } from "../plan/lost-servers";
 import type { PlanRecord } from "../plan/record";
 import { type Planned, plannedOf } from "../replacements/planned";
 import type { Context } from "./engine-of";
 import { accessInState, clusterClient, othersOf } from "./node-access";
 import type { NodeModel, NodePlan } from "./schema/schema";
-
-export interface ClusterNow {
-  readonly members: readonly Pick<MemberView, "name" | "address" | "status">[];
-  readonly volumes: readonly VolumeView[];
-}
-
-/** The servers that one plan takes from a cluster. */
-export interface LostServers extends ClusterNow {
-  readonly voters: readonly string[];
-  /** Nodes that stay in the program, and get a server that does not exist yet. */
-  readonly replaced: Set<string>;
-  /** Nodes that are installed anew in a known place. Their former server may stay. */
-  readonly moved: Set<string>;
-  /** Nodes that leave the program together with their server. */
-  readonly removed: Set<string>;
-}
 
 /**
  * Without `machine_id`, an address that is not known yet may be that of a new server.

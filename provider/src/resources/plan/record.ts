@@ -8,8 +8,8 @@ import type { NodeTarget } from "../../connection";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
-import type { LostServers } from "../node/lost-servers";
 import { type Planned, plannedOf } from "../replacements/planned";
+import type { LostServers } from "./lost-servers";
 
 /** A resource that the program declares. `prior` undefined: the plan creates it. */
 export interface Declared extends Planned {
