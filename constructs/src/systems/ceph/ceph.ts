@@ -1,6 +1,7 @@
 import { Annotations, Lazy } from "../../engine";
 import { dependOn, isLate } from "../../kit";
 import type { Ground, MemberSet, Service } from "../../kit";
+import { checkBucketName } from "../s3";
 import { Bucket } from "./bucket";
 import { CephStorage } from "./ceph-storage";
 import { addCoordinators, addGateways, addMonitors, addOsds, addServers } from "./daemons";
@@ -77,12 +78,7 @@ export class Ceph extends CephStorage {
    */
   addBucket(name: string): Bucket {
     const { ceph } = this.#layout;
-    if (isLate(name) || !/^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/.test(name))
-      throw new Error(
-        `${ceph.title}: the bucket's name '${name}' must be written out with 3 to 63 of a-z, 0-9 and '-', which is neither the first nor the last`,
-      );
-    if (this.#buckets.includes(name))
-      throw new Error(`${ceph.title} already has a bucket '${name}'; names must differ`);
+    checkBucketName(ceph.title, name, this.#buckets);
     this.#buckets.push(name);
     const keyOf = (bucket: string): string =>
       this.#cluster.secretFor(`ceph/${ceph.name}/bucket/${bucket}`);
