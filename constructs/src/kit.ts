@@ -4,6 +4,7 @@
  */
 export { Constraint } from "./constraint";
 export { dependOn } from "./depend-on";
+export { domainsOf } from "./domains";
 export { Duration } from "./duration";
 export type { DurationText } from "./duration";
 export { File } from "./file";
@@ -35,7 +36,7 @@ export { Size } from "./size";
 export type { SizeText } from "./size";
 export { jobUnits, memberUnits, volumeUnits } from "./units";
 export { loginInUrl } from "./uses";
-export type { Linkable, Usable } from "./uses";
+export type { Companions, Linkable, Usable } from "./uses";
 export { DataVolume } from "./volume";
 export type { DataVolumeProps, VolumeStorage } from "./volume";
 export type {

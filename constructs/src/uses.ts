@@ -15,9 +15,19 @@ export interface Usable extends Linkable {
   urlAt(host: string): string;
   /** `uses` appends it to the URL, as in `?sslmode=disable`. @default none */
   readonly urlQuery?: string;
+  /** For a target whose client libraries read variables of fixed names. @default none */
+  readonly companions?: Companions;
 }
 
 type Texts = Readonly<Record<string, string>>;
+
+/** The links and variables that `uses` gives a client beside a target's URL. */
+export interface Companions {
+  /** Further names of the link. End each with `.uses.internal`. */
+  readonly hosts: readonly string[];
+  /** They are secrets, as in `secretEnv`. */
+  readonly variables: Readonly<Record<string, string>>;
+}
 
 /** The props from which a client's links and secret variables come. */
 interface ClientProps {
@@ -52,6 +62,10 @@ export function withUses(
     checkFree(title, variable, host, props);
     links[host] = target.link;
     urls[variable] = target.urlAt(host) + (target.urlQuery ?? "");
+    const { hosts = [], variables = {} } = target.companions ?? {};
+    for (const name of Object.keys(variables)) checkCompanion(title, variable, name, props);
+    for (const name of hosts) links[name] = target.link;
+    Object.assign(urls, variables);
   }
   return { links: merged(props.links, links), secretEnv: merged(props.secretEnv, urls) };
 }
@@ -85,8 +99,10 @@ function checkUse(title: string, variable: string, target: unknown): void {
   throw new Error(`${title}: uses.${variable} ${way}`);
 }
 
+const ofVariables = ["env", "nodeEnv", "secretEnv", "secrets"] as const;
+
 function checkFree(title: string, variable: string, host: string, props: ClientProps): void {
-  for (const prop of ["env", "nodeEnv", "secretEnv", "secrets"] as const)
+  for (const prop of ofVariables)
     if (Object.hasOwn(props[prop] ?? {}, variable))
       throw new Error(
         `${title}: '${variable}' is in both uses and ${prop}; remove it from ${prop}, because uses sets the variable and the file /run/secrets/${variable}`,
@@ -96,6 +112,26 @@ function checkFree(title: string, variable: string, host: string, props: ClientP
     throw new Error(
       `${title}: links has '${taken}', which is the host in the URL of uses.${variable}; give that link another name`,
     );
+}
+
+/** `uses[variable]` sets `name` too. */
+function checkCompanion(title: string, variable: string, name: string, props: ClientProps): void {
+  const { uses = {} } = props;
+  const sets = `${title}: uses.${variable} also sets '${name}'`;
+  if (Object.hasOwn(uses, name))
+    throw new Error(`${sets}, which is an entry of uses; give that entry another name`);
+  const [rival] =
+    Object.entries(uses).find(
+      ([other, target]) =>
+        other !== variable && name in ((target as Usable | undefined)?.companions?.variables ?? {}),
+    ) ?? [];
+  if (rival !== undefined)
+    throw new Error(
+      `${sets}, and so does uses.${rival}; move one of the two to links, and its urlAt to secretEnv`,
+    );
+  for (const prop of ofVariables)
+    if (Object.hasOwn(props[prop] ?? {}, name))
+      throw new Error(`${sets}, which is in ${prop} too; remove it from ${prop}`);
 }
 
 function merged<T>(own: Readonly<Record<string, T>> | undefined, more: Texts) {
