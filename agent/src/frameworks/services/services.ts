@@ -37,6 +37,7 @@ import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
 import { HomeRecords } from "./versions/home-records";
 import { type Change, History } from "./versions/history";
+import { withUsersOf } from "./versions/generated-users";
 import { withPasswordsOf } from "./versions/present-passwords";
 import { MemberStops } from "./requests/member-stops";
 import { problemsOfServices } from "./views/problems";
@@ -254,9 +255,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       judgeAgain: (name) => this.tell((at) => this.scheduler.decideAgain(at, name)),
       evidence: (name) => this.queries.evidence(name, this.kernelView(), host.clock.wallMs()),
       wayBack: (bad, good) => {
-        const renewed = this.passwords.spares(good)
-          ? good
-          : withPasswordsOf(bad, good, this.passwords.live());
+        const renewed = this.passwords.spares(good) ? good : this.withLoginsOf(bad, good);
         return sameContainers(bad, renewed) ? good : renewed;
       },
       tookBack: ({ bad, good, why }) => {
@@ -603,6 +602,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return this.view(name);
   }
 
+  private withLoginsOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
+    const live = this.passwords.live();
+    return withPasswordsOf(present, withUsersOf(present, earlier, live), live);
+  }
+
   private async rollback(name: string, to?: string, by?: string): Promise<ServiceView> {
     const before = await this.stored(name, "rolled back");
     const version = to ?? (await this.versionBefore(before));
@@ -613,7 +617,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
     const earlier = withDomainsOf(before, withCountOf(before, spec));
-    const renewed = withPasswordsOf(before, earlier, this.passwords.live());
+    const renewed = this.withLoginsOf(before, earlier);
     if (renewed !== earlier && sameContainers(before, renewed))
       throw new ControlError(
         "conflict",
