@@ -1,5 +1,7 @@
 import { Construct } from "./engine";
 import type { Ground } from "./members/ground";
+import { Garage } from "./systems/garage/garage";
+import type { GarageProps } from "./systems/garage/garage";
 import { Hdfs } from "./systems/hadoop/hdfs/hdfs";
 import type { HdfsProps } from "./systems/hadoop/hdfs/props";
 import type { YarnProps } from "./systems/hadoop/yarn/props";
@@ -78,6 +80,11 @@ export abstract class SystemTarget extends Construct {
   /** Adds Valkey, a Redis with failover: a volume and a service, both with this name. */
   addValkey<Text extends string>(name: string, props: Written<ValkeyProps, Text> = {}): Valkey {
     return this.addSystem(Valkey, name, inFull<ValkeyProps>(`Valkey '${name}'`, props, storeUnits));
+  }
+
+  /** Adds Garage, a store for buckets of S3: a volume and a service, both with this name. */
+  addGarage<Text extends string>(name: string, props: Written<GarageProps, Text> = {}): Garage {
+    return this.addSystem(Garage, name, inFull<GarageProps>(`Garage '${name}'`, props, storeUnits));
   }
 
   /** Adds Spark's masters and workers. */

@@ -14,6 +14,7 @@ it("lists exactly the checks that the data systems declare", () => {
       const zookeeper = cluster.addZooKeeper("zookeeper");
       cluster.addCeph("ceph");
       cluster.addMariaDb("mariadb").addDatabase("database");
+      cluster.addGarage("garage").addBucket("bucket");
       cluster.addPostgres("postgresql").addDatabase("database");
       cluster.addRabbitMQ("rabbitmq");
       cluster.addSpark("spark", { zookeeper });

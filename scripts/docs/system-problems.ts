@@ -68,6 +68,14 @@ export const systemProblems: readonly SystemProblem[] = [
     page: "systems/ceph",
   },
   {
+    system: "Garage",
+    services: ["NAME"],
+    cause: "space",
+    meaning: "A member's volume is nearly full. It is an error when the buckets are read-only.",
+    remedy: "Raise `size`.",
+    page: "systems/garage",
+  },
+  {
     system: "HDFS",
     services: ["NAME-namenode"],
     cause: "writes",

@@ -6,6 +6,7 @@ import { errorMessage } from "../../agent/src/model/error-message";
 import { ensureCephImage, ensureNodeJsImage } from "./ceph-image";
 import { ensureNginxImage, ensurePlainPostgresImage } from "./compose-images";
 import { ensureExampleShopImage } from "./example-shop-image";
+import { ensureGarageImage } from "./garage-image";
 import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureMariaDbImage } from "./mariadb-image";
@@ -37,6 +38,7 @@ async function main(): Promise<void> {
     ensureHadoopImage,
     ensureStormImage,
     ensureCephImage,
+    ensureGarageImage,
     ensureNodeJsImage,
     ensureExampleShopImage,
     ensureNatsImage,

@@ -50,6 +50,12 @@ const table = {
     platforms: both,
     reviewed: "2026-12-31",
   },
+  garage: {
+    usedBy: "Garage, as the base of its image",
+    image: "mambaorg/micromamba:2.9.0-debian13-slim",
+    platforms: both,
+    reviewed: "2027-01-08",
+  },
   hadoop: {
     usedBy: "HDFS and YARN",
     // Docker Hub's copies lack arm64.
@@ -149,6 +155,9 @@ export const mendedPostgres = {
 
 /** The least version of Debian's MariaDB that the recipe accepts. A higher one builds users' images again. */
 export const mendedMariaDb = "11.8.10";
+
+/** The release of Garage that its default image installs from conda-forge. */
+export const garageVersion = "2.2.0";
 
 export type DefaultImageName = keyof typeof table;
 
