@@ -7,6 +7,7 @@ import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { commitOf } from "../revision";
 import { runScript } from "../script";
+import { runBucketBench } from "./bucket";
 import { awaitCalm } from "./calm";
 import { formatComparison, inTurns } from "./comparison";
 import { runConsoleBench } from "./console/console";
@@ -185,6 +186,12 @@ const benches: readonly Bench[] = [
       "the console of 50 simulated nodes and 5,000 tasks: bytes, first picture, cost for the master, beside polling",
     defaultRounds: 3,
     run: runConsoleBench,
+  },
+  {
+    name: "bucket",
+    about: "three real agents: uploads and downloads of a bucket, beside a Garage started by hand",
+    defaultRounds: 5,
+    run: runBucketBench,
   },
   {
     name: "kernel-failover",

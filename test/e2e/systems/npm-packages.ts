@@ -6,7 +6,7 @@ import { inScratch } from "../../../scripts/setup-steps/debian-package";
 
 /** Resolves to a folder of the cache that can serve as `node_modules`. */
 export async function ensureNpmPackages(packages: readonly string[]): Promise<string> {
-  const modules = join(cacheDir, packages.join("-"));
+  const modules = join(cacheDir, packages.join("-").replaceAll("/", "-"));
   if (!existsSync(modules))
     await inScratch("npm-packages", async (scratch) => {
       const options = ["--prefix", scratch, "--ignore-scripts", "--no-audit", "--no-fund"];
