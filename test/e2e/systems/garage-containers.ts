@@ -23,7 +23,11 @@ export class GarageContainers {
   images = { garage: "", app: "" };
   /** The members that start from now on get these variables. */
   env: Texts = { MEMBERS: "3" };
-  readonly patience = { deadlineMs: 120_000, everyMs: 200, explain: () => this.logs() };
+  readonly patience = {
+    deadlineMs: 120_000,
+    everyMs: 200,
+    explain: (): Promise<string> => this.logs(),
+  };
 
   constructor() {
     const program = join(this.folder, "program");

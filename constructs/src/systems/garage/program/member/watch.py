@@ -21,6 +21,8 @@ import tables
 from flush import flush_forever
 from garage import FAILURES, IDS, MEMBER, MEMBERS, admin
 
+NOT_STARTED = (FileNotFoundError, ConnectionRefusedError)
+
 caught_up = threading.Event()
 # Only the thread of `look` replaces these.
 waits_for = "its start"
@@ -40,7 +42,9 @@ def look():
     global others
     record, own = garage.read_record(), state()
     others = peers.states()
-    connect()
+    # A member that dies at this moment must not take this one out of service.
+    with suppress(*FAILURES):
+        connect()
     are_all_here = len(others) == MEMBERS - 1
     if MEMBER == 0 and are_all_here and not any(one["complete"] for one in (own, *others.values())):
         garage.note(complete=True)
@@ -75,6 +79,8 @@ def look_forever():
     while True:
         try:
             reason = look()
+        except NOT_STARTED:
+            reason = "its start"
         except FAILURES as error:
             reason = f"Garage: {error}"
         if reason != waits_for:
@@ -87,11 +93,12 @@ def catch_up():
     told = None
     while not caught_up.is_set():
         try:
-            # Garage creates its tables at its start.
             if admin("GetClusterHealth")["status"] != "unavailable":
                 peers.catch_up()
                 garage.note(complete=True)
                 caught_up.set()
+        except NOT_STARTED:
+            pass
         except (*FAILURES, sqlite3.OperationalError) as error:
             if str(error) != told:
                 garage.say(f"this member cannot catch up yet: {error}")
