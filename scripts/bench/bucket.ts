@@ -53,13 +53,14 @@ export async function runBucketBench(rounds: number): Promise<Figure[]> {
 }
 
 function done({ code, text }: Outcome): string {
-  if (code !== 0) throw new Error(text);
+  // The plan has the whole text of the programs.
+  if (code !== 0) throw new Error(text.slice(-3000));
   return text;
 }
 
 async function deploy(project: TerraformProject, image: string): Promise<Key> {
   const stack = new TerraformStack(new App({ outdir: join(tmpdir(), "out") }), "bench");
-  const cluster = new Cluster(stack, "bench-bucket", { voters: 1, mesh: "lan" });
+  const cluster = new Cluster(stack, "bench-bucket", { voters: 1, mesh: "lan", survives: 0 });
   for (const end of ends.covey)
     cluster.addNode(`n${end}`, Host.local({ address: `${net}.${end}` }), {
       dataDir: join(tmpdir(), `n${end}`),

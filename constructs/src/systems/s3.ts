@@ -6,11 +6,17 @@ export const region = "us-east-1";
 
 /** A bucket of S3, with a key that opens only this bucket. */
 export abstract class S3Bucket {
-  constructor(
-    readonly name: string,
-    readonly accessKey: string,
-    readonly secretKey: string,
-  ) {}
+  readonly name: string;
+  /** Like `secretKey`, it opens only this bucket. */
+  readonly accessKey: string;
+  /** Give it to a client only as a secret. */
+  readonly secretKey: string;
+
+  protected constructor(name: string, accessKey: string, secretKey: string) {
+    this.name = name;
+    this.accessKey = accessKey;
+    this.secretKey = secretKey;
+  }
 
   /** Such as `http://store-s3.service.consul:7480`. Its users are deployed after the bucket. */
   abstract readonly endpoint: string;

@@ -154,7 +154,9 @@ it("refuses another number of members, and its advice moves the uploads", async 
   expect(text.replaceAll(/\s+/g, " ")).toContain('members: 1 and restoreFrom: { volume: "files" }');
   await deploy("small", { members: 1, restoreFrom: { volume: "files" } }, (cluster) => {
     const stage = cluster.scope("staging");
-    const garage = stage.addGarage("files", { isolated: true, size: "256MiB", backup: false });
+    const small = { isolated: true, size: "256MiB", backup: false } as const;
+    // This plan also removes a Garage, whose place this one could be meant to take.
+    const garage = stage.addGarage("files", { ...small, startEmpty: true });
     const media = garage.addBucket("media", { domains: ["media.staging.test"] });
     const app = { image: place.image(images.app), port: 8000, domains: ["staging.test"] };
     stage.addService("web", { ...app, uses: { S3_URL: media } });

@@ -122,6 +122,8 @@ function addKeeper(
   return cluster.addService(keeperName(members, name), {
     content: { kind: "bucket", name, within: members.service.name, ...given(rest, "startEmpty") },
     ...member.props,
+    // From a bridge, it could not reach members on a node with a loopback address.
+    ...(!props.isolated && { network: "host" }),
     image: members.service.runningImage,
     ...given(props, "registryAuth", "constraints"),
     // The members' nodes have the image already.
