@@ -67,7 +67,7 @@ export function declaredOperations<View, Model extends Place>(
     read: (context, state) =>
       orLastSeen(context, `${noun} '${state.name}'`, state, async () => {
         const found = await findForRefresh(context, kind, state);
-        return found && kind.refreshed(found, state, context);
+        return found === undefined ? undefined : kind.refreshed(found, state, context);
       }),
 
     async update(context, plan, state) {

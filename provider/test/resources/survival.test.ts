@@ -113,6 +113,13 @@ it("is read, imported and removed", async () => {
   );
 });
 
+it("is read if it promises nothing", async () => {
+  const terraform = new Driver("covey_survival", { accessKey: cluster });
+  const made = await terraform.apply(promise({ servers: 0 }));
+  expect((await terraform.read(made)).state).toMatchObject({ servers: 0 });
+  await terraform.destroy(made);
+});
+
 it("says in the plan that instances on one shared disk cannot survive a server", async () => {
   const said = (volume: Model, service: Model = {}) =>
     planned(
