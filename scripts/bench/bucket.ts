@@ -8,6 +8,7 @@ import { ask, ensureUploadsImage, type Site } from "../../test/e2e/systems/uploa
 import { type Outcome, TerraformProject } from "../../test/e2e/terraform-project";
 import { attempt, run } from "../command";
 import { ensureGarageImage } from "../images/garage-image";
+import { unmountBelow } from "../lab/mounts";
 import { repository } from "../paths";
 import { waitFor } from "../wait";
 import type { Figure } from "./figure";
@@ -47,7 +48,9 @@ export async function runBucketBench(rounds: number): Promise<Figure[]> {
       return await measure([own, await startApp(start, app, 4, key)], rounds, signal);
     } finally {
       await attempt("docker", ["rm", "--force", ...containers]);
-      await project.destroy();
+      done(await project.destroy());
+      // A node that is removed right after its volume may leave that mounted.
+      await unmountBelow(tmpdir());
     }
   });
 }
@@ -60,7 +63,7 @@ function done({ code, text }: Outcome): string {
 
 async function deploy(project: TerraformProject, image: string): Promise<Key> {
   const stack = new TerraformStack(new App({ outdir: join(tmpdir(), "out") }), "bench");
-  const cluster = new Cluster(stack, "bench-bucket", { voters: 1, mesh: "lan", survives: 0 });
+  const cluster = new Cluster(stack, "bench-bucket", { voters: 1, mesh: "lan" });
   for (const end of ends.covey)
     cluster.addNode(`n${end}`, Host.local({ address: `${net}.${end}` }), {
       dataDir: join(tmpdir(), `n${end}`),
