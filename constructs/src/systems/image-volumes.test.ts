@@ -17,6 +17,7 @@ it("no service of a system is refused for a VOLUME of an official image", () => 
   const cluster = new Cluster(stack, "shop", { voters: 1, trustedNetwork: true });
   cluster.addNode("a", Host.local());
   cluster.addPostgres("db").addDatabase("shop");
+  cluster.addGarage("files").addBucket("media");
   cluster.addMariaDb("sql").addDatabase("blog");
   cluster.scope("staging").addValkey("cache");
   cluster.addRabbitMQ("bus");

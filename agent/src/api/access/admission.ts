@@ -90,7 +90,7 @@ function demandExit(access: Access, { kind, spec }: Declared, exit: string | und
   if (exit === undefined) return;
   const isSystem = kind === "service" && spec.network === "host" && spec.volumes !== undefined;
   const hint = isSystem
-    ? " (a PostgreSQL, MariaDB or Valkey with 'isolated: true' does without that)"
+    ? " (a PostgreSQL, MariaDB, Garage or Valkey with 'isolated: true' does without that)"
     : "";
   const what = `store ${kind} '${spec.name}' with ${exit}${hint}`;
   access.demand("escape", roleOfKind(kind), what, spec.name);

@@ -12,9 +12,10 @@ import type {
   MemberProps,
   Service,
 } from "../../kit";
+import { defaultImages, garageVersion } from "../default-images";
+import { recipeImage } from "../recipe-image";
 import { checkBucketName, region } from "../s3";
 import { type BucketServer, GarageBucket, type GarageBucketProps, s3Host } from "./bucket";
-import { defaultImageOf } from "./image";
 import { misusesOf } from "./misuse";
 
 export interface GarageProps
@@ -158,7 +159,10 @@ function membersOf(name: string, props: GarageProps, ports: Ports): MemberDefini
     kind: "garage",
     title: "Garage",
     members,
-    image: defaultImageOf(name),
+    image: recipeImage(name, join(__dirname, "program/garage"), {
+      BASE: defaultImages.garage.image,
+      GARAGE_VERSION: garageVersion,
+    }),
     ...given(props, "isolated"),
     cpus: 0.1,
     memory: Size.mebibytes(256),
