@@ -159,6 +159,8 @@ it("lets nothing take over while the cloud's API fails", async () => {
   host.thaw();
   await waitFor("the node", patience, async () => !(await causes()).includes("lost"));
   await account.refuse([]);
+  // A new master has tried the fence meanwhile.
+  await waitFor("the next trial", patience, async () => !(await causes()).includes("fence-fails"));
   await waitToPass("the site", patience, async () => expect(await tagNames()).toContain("first"));
 });
 
