@@ -62,6 +62,8 @@ export function ofLostServers(latest: Planned, record: PlanRecord): Finding[] {
 
 const staysAnyway =
   "If a server stays, and only its address is not known yet, give its host the server's id as 'machineId'.";
+/** A destroy plans the program first, and so meets the same refusal. */
+const toDestroy = "To destroy the whole cluster, undo the change first.";
 const unwanted =
   "If you did not mean to replace it, undo the change, or list the changed attribute in the server's 'lifecycle.ignoreChanges'.";
 
@@ -86,7 +88,7 @@ export function ofMajority(lost: LostServers, leaving: readonly string[]): Findi
   return [
     refusal(
       "The plan would replace the servers of too many voters",
-      `It installs ${hit.join(", ")} anew${also}. The cluster keeps its data only if ${Math.floor(voters.length / 2) + 1} of its ${voters.length} voters stay. Nothing was changed.\n\n${unwanted} ${way} ${staysAnyway} For a new and empty cluster, undo the change and destroy the old one first.${ifLost}`,
+      `It installs ${hit.join(", ")} anew${also}. The cluster keeps its data only if ${Math.floor(voters.length / 2) + 1} of its ${voters.length} voters stay. Nothing was changed.\n\n${unwanted} ${way} ${staysAnyway} ${toDestroy}${ifLost}`,
     ),
   ];
 }
@@ -119,7 +121,7 @@ function dataRefusal(hit: {
     : `The node is dead, and no other has that data. Bring it back, or give the data up by 'covey forget ${node}'.`;
   return refusal(
     `The plan would destroy the server of node '${node}', which has data`,
-    `Volume '${name}' is on its disk. Nothing was changed. ${way}${isReplaced ? `\n\n${unwanted} ${staysAnyway}` : ""}`,
+    `Volume '${name}' is on its disk. Nothing was changed. ${way}${isReplaced ? `\n\n${unwanted} ${staysAnyway}` : ""} ${toDestroy}`,
   );
 }
 
