@@ -141,7 +141,9 @@ export class AwsAccount {
   #look(): Promise<void> {
     this.#looking = this.#looking
       .then(async () => {
-        this.#hosts.follow((await this.contents()).instances);
+        // A connection times out while this process sets up a host's network on a busy machine.
+        const { instances } = await waitFor("moto to answer", callWithinMs, () => this.contents());
+        this.#hosts.follow(instances);
       })
       .catch((error: unknown) => {
         this.#hosts.faults.push(error);
