@@ -9,7 +9,7 @@ import type { StormProps } from "./storm/props";
 
 const range = { downAfter: "time" } as const;
 
-/** Of PostgreSQL, MariaDB and Valkey, whose props include those for backups. */
+/** The props of PostgreSQL, MariaDB, Valkey and Garage include those for backups. */
 export const storeUnits = { ...memberUnits, ...volumeUnits };
 
 export const postgresUnits: Units<PostgresProps> = {
