@@ -119,8 +119,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
     const volumes = volumesOn(hostOf(volumesFramework.name), adapters, { images, services, jobs });
-    const others = { jobs: jobs.commands, volumes, catalog };
-    const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
+    const backups = backupsOn(hostOf(backupsFramework.name), adapters, { jobs, volumes });
     const owner = eitherOwner(volumes.backups, backups.repository);
     const fence = new FenceFramework(hostOf(fenceFramework.name), adapters.openCloud);
     const known = { facts, images, jobs, volumes, dns, fence };
@@ -158,6 +157,14 @@ function forServices(domains: () => DomainsFramework): NonNullable<ServicesWorld
     inheritsMaintenance: (spec) => domains().successions.inheritsMaintenance(spec),
     usersOf: (spec) => domains().successions.usersOf(spec),
   };
+}
+
+function backupsOn(
+  host: FrameworkHost,
+  { backups, catalog }: FrameworkAdapters,
+  { jobs, volumes }: { jobs: JobsFramework; volumes: VolumesFramework },
+): BackupsFramework {
+  return new BackupsFramework(host, backups, { jobs: jobs.commands, volumes, catalog });
 }
 
 function requestsOn(
