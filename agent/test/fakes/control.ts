@@ -484,6 +484,7 @@ export class FakeControl
       ["requests", { problems: () => [] }],
       ["dns", { problems: () => [] }],
       ["what-if", { problems: () => [] }],
+      ["fence", { problems: () => [] }],
     ]);
     return (own.get(name) ?? this) as Commands;
   }

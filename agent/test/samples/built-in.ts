@@ -18,6 +18,7 @@ export const builtInNames = builtInFrameworks
         "requests",
         "dns",
         "what-if",
+        "fence",
       ].includes(name),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));
