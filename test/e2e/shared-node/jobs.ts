@@ -36,7 +36,7 @@ function write(migration = "echo tables are ready", shop: Record<string, unknown
         after: ["${covey_job.ingest.name}", "${covey_job.clean.name}"],
       }),
       huge: job("huge", "true", { memory_mib: 1_000_000, start_within_ms: 1000 }),
-      loud: job("loud", loud, { keep: { output_kib: 0 }, logs: roomyLog }),
+      loud: job("loud", loud, { keep: { output_kib: 0 }, container: { logs: roomyLog } }),
       asked: job("asked", 'echo "asked for $*"; exit 7', { retries: 0 }),
       migrate: job("migrate", migration),
     },
