@@ -25,7 +25,7 @@ export function getsNewServer(config: NodePlan, state: NodeModel): boolean {
   return isUnknown(ssh) || isUnknown(ssh?.host) || isUnknown(address);
 }
 
-/** Asks the cluster once for each plan. Both lists are empty if it does not answer. */
+/** Asks the cluster anew, because an apply plans each node again. Both lists are empty if it does not answer. */
 export async function lostServersOf(
   { providerData }: Context,
   state: NodeModel,
@@ -33,7 +33,6 @@ export async function lostServersOf(
   const access = accessInState(state);
   if (!access) return undefined;
   const part = providerData.plan.around(plannedOf("covey_node", state));
-  if (part.lostServers) return part.lostServers;
   const client = clusterClient(access, [...othersOf(access), access.api]);
   const call = { signal: AbortSignal.timeout(providerData.nodeTiming.readMs) };
   const [members, volumes] = await Promise.all([
@@ -43,7 +42,8 @@ export async function lostServersOf(
   client.close();
   const voters = Object.keys(decodeJoinKey(state.cluster).voters);
   const [replaced, moved, removed] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  return (part.lostServers ??= { members, volumes, voters, replaced, moved, removed });
+  part.lostServers = { voters, replaced, moved, removed, ...part.lostServers, members, volumes };
+  return part.lostServers;
 }
 
 export function ofLostServers(latest: Planned, record: PlanRecord): Finding[] {
