@@ -218,6 +218,31 @@ describe("a drill's check", () => {
     expect(await check("mariadb", "-e", "SELECT 1 FROM shop.missing")).toMatch(/^1 /);
   });
 
+  it("is followed in a refresh by new files, without former values and the original's users", async () => {
+    const scrub = (statement: string) =>
+      site.runAs(
+        member,
+        [`--volume=${copy}:/data`],
+        ["sh", "/program/scrub-copy.sh", "mariadb", "-e", statement],
+      );
+    // The MD5 of "4321".
+    const traces = async () =>
+      (await attempt("grep", ["-rl", "d93591bdf7860e1e4ee2fca799911215", copy])).stdout;
+    const objects = `SELECT (SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = 'shop'),
+      (SELECT COUNT(*) FROM information_schema.routines WHERE routine_schema = 'shop'),
+      (SELECT COUNT(*) FROM information_schema.triggers WHERE trigger_schema = 'shop'),
+      (SELECT COUNT(*) FROM information_schema.events), (SELECT HEX(image) FROM shop.posts)`;
+    const rowOf = async (query: string) =>
+      /^0 (.*)/.exec(await check("mariadb", "-Ne", query))?.[1];
+    const before = await rowOf(objects);
+    expect(await traces()).not.toBe("");
+    expect(await scrub("WRONG")).toMatchObject({ code: 1 });
+    expect(await scrub("UPDATE shop.wide SET text = id")).toMatchObject({ code: 0 });
+    expect([await traces(), await rowOf(objects)]).toEqual(["", before]);
+    expect(await rowOf("SELECT COUNT(*), MAX(text + 0) FROM shop.wide")).toBe("5000\t5000");
+    expect(await rowOf("SELECT COUNT(*) FROM mysql.user WHERE host = '%'")).toBe("0");
+  });
+
   it("fails for a damaged page", async () => {
     const file = openSync(fileOf("shop/wide.ibd"), "r+");
     writeSync(file, "damage", 20 * 16_384 + 500);

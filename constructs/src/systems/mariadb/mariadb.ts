@@ -127,7 +127,7 @@ function memberOf(name: string, props: MariaDbProps, port: number): MemberDefini
     },
     start: ["sh", "/program/start.sh"],
     checkCopy: ["sh", "/program/check-copy.sh"],
-    scrubCopy: ["sh", "/program/check-copy.sh"],
+    scrubCopy: ["sh", "/program/scrub-copy.sh"],
     sharedPorts: [port],
     passwords: { password },
     keepsFormer: ["password"],

@@ -16,11 +16,6 @@ check_tables() {
   mariadb --table --execute "SELECT table_schema AS checked, COUNT(*) AS tables FROM information_schema.tables GROUP BY 1"
 }
 
-if [ ! -d "$data" ]; then
-  echo "covey: the backup has no data of MariaDB" >&2
-  exit 1
-fi
-empty_scratch
-refuse_other_series
+refuse_unless_copy
 [ $# -gt 0 ] || set -- check_tables
 with_lone_server "$@"

@@ -7,22 +7,6 @@ set -eu
 # shellcheck source-path=SCRIPTDIR source=../logins.sh
 . /program/logins.sh
 
-# The folder gets its name last, so that a power cut leaves no half-founded data.
-found_data() {
-  new=$data.new
-  rm -rf "$new"
-  mkdir -m 700 "$new"
-  if ! mariadb-install-db --defaults-file=/program/server.cnf --datadir="$new" --tmpdir="$scratch" \
-    --skip-test-db --skip-name-resolve --auth-root-socket-user=mysql >/dev/null; then
-    echo "covey: MariaDB cannot found its data, for the reason above" >&2
-    return 1
-  fi
-  echo "$series" >"$new/covey-series"
-  sync --file-system "$new"
-  mv "$new" "$data"
-  sync /data
-}
-
 load_zones() { mariadb-tzinfo-to-sql /usr/share/zoneinfo 2>/dev/null | mariadb mysql; }
 
 empty_scratch
