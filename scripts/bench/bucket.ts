@@ -86,7 +86,8 @@ async function startByHand(start: Start, image: string, key: Key): Promise<void>
     const folder = join(tmpdir(), `by-hand-${end}`);
     mkdirSync(folder);
     writeFileSync(join(folder, "garage.toml"), settingsFor(`${net}.${end}`));
-    const env = ["--env=GARAGE_CONFIG_FILE=/data/garage.toml", "--env=RUST_LOG=warn"];
+    const durable = "--env=LD_PRELOAD=/opt/garage/lib/sync-commits.so";
+    const env = ["--env=GARAGE_CONFIG_FILE=/data/garage.toml", "--env=RUST_LOG=warn", durable];
     members.push(await start([`--volume=${folder}:/data`, ...env, image, "garage", "server"]));
   }
   const garage = (member: string | undefined, words: string) =>

@@ -15,7 +15,7 @@ type Say = (line: string) => void;
 const recipe = join(repository, "constructs/src/systems/garage/program/garage");
 
 /**
- * Replaces the base of Covey's own image. Its micromamba and pip read the recipe's packages from a folder,
+ * Replaces the base of Covey's own image. Its apt, micromamba and pip read the recipe's packages from a folder,
  * so that a lab's host can build without a network.
  */
 export async function ensureGarageBase(say: Say): Promise<string> {
@@ -28,8 +28,13 @@ export async function ensureGarageBase(say: Say): Promise<string> {
       base: slimDebian,
       users: [],
       debianPackages: ["ca-certificates"],
-      files: { [packages]: "/packages", [micromamba]: "/usr/bin/micromamba" },
+      files: {
+        [packages]: "/packages",
+        [micromamba]: "/usr/bin/micromamba",
+        [join(__dirname, "offline-apt")]: "/sources",
+      },
       instructions: [
+        "RUN sh /sources/gather.sh gcc libc6-dev && cp /sources/apt.conf /etc/apt/apt.conf.d/99stand-in",
         "RUN echo 'mirrored_channels: {conda-forge: [\"file:///packages/conda-forge\"]}' >/root/.mambarc",
         "ENV MAMBA_ROOT_PREFIX=/opt/conda",
         "ENV PIP_NO_INDEX=1 PIP_FIND_LINKS=/packages/wheels",

@@ -19,9 +19,9 @@ export function ensureMariaDbBase(say: Say): Promise<string> {
       describedIn,
       base: slimDebian,
       users: [],
-      files: { [join(__dirname, "mariadb")]: "/sources" },
+      files: { [join(__dirname, "offline-apt")]: "/sources" },
       instructions: [
-        "RUN sh /sources/gather.sh",
+        "RUN sh /sources/gather.sh mariadb-server-core mariadb-client tzdata-legacy",
         `FROM ${slimDebian.name}`,
         "COPY --from=0 /debs /debs",
         "COPY --from=0 /sources/apt.conf /etc/apt/apt.conf.d/99stand-in",

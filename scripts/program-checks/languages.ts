@@ -60,6 +60,11 @@ const commandsByExtension: Readonly<Record<string, Commands>> = {
     const program = await fromDebian("luac5.4", "lua5.4");
     return files.map((file) => ({ program, args: ["-p", file] }));
   },
+  ".c": async (files) => {
+    const program = await fromDebian("gcc", "gcc");
+    const strict = ["-std=c23", "-Wall", "-Wextra", "-Wpedantic", "-fsyntax-only"];
+    return [{ program, args: [...strict, ...files] }];
+  },
   ".java": async (files) => {
     const program = await fromDebian("javac", "default-jdk-headless");
     const libraries = await classPathFor(files);

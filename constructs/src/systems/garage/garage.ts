@@ -30,7 +30,7 @@ export interface GarageProps
    */
   readonly port?: number;
   /**
-   * Garage 2, and Python 3.14 or later with `msgpack`.
+   * A build of Covey's recipe, for nodes that cannot build it themselves.
    * @default Covey's own, which a node builds
    */
   readonly image?: string | Image;

@@ -11,8 +11,12 @@ import backup
 import garage
 from garage import IDS, MEMBER, MEMBERS, META, RESTORE
 
+SYNC_COMMITS = Path("/opt/garage/lib/sync-commits.so")
+
 
 def prepare():
+    if not SYNC_COMMITS.exists():
+        sys.exit(f"covey: the image lacks {SYNC_COMMITS}, so a power cut could lose objects. Use the default image")
     META.mkdir(exist_ok=True)
     garage.BLOCKS.mkdir(exist_ok=True)
     # A rename changes the id too, but leaves each member its files.
@@ -45,4 +49,4 @@ def write_settings(variables):
 if __name__ == "__main__":
     prepare()
     subprocess.run(["/program/supervise", "--always", sys.executable, "-B", "/program/watch.py"], check=True)
-    os.execvp("garage", ["garage", "server"])
+    os.execvpe("garage", ["garage", "server"], {**os.environ, "LD_PRELOAD": str(SYNC_COMMITS)})

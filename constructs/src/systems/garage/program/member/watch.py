@@ -18,7 +18,6 @@ import garage
 import peers
 import space
 import tables
-from flush import flush_forever
 from garage import FAILURES, IDS, MEMBER, MEMBERS, admin
 
 NOT_STARTED = (FileNotFoundError, ConnectionRefusedError)
@@ -175,6 +174,6 @@ def end_process(failure):
 threading.excepthook = end_process
 # Checks need a port from the node's range, and members one that they know.
 servers = [Server((os.environ["HOST"], int(os.environ[port])), Handler) for port in ("PORT_STATUS", "PEER_PORT")]
-for work in (flush_forever, catch_up, keep_blocks_forever, *(one.serve_forever for one in servers)):
+for work in (catch_up, keep_blocks_forever, *(one.serve_forever for one in servers)):
     threading.Thread(target=work, daemon=True).start()
 look_forever()
