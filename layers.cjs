@@ -73,9 +73,8 @@ const layers = {
     "node/routes": { may: ["model", "ports"] },
     "node/links": { may: ["model", "ports"] },
     "node/self-test": { may: ["model", "contract", "ports"] },
-    "node/job-logs": { may: ["model", "ports"] },
-    "node/logs": { may: ["model", "ports", "node/job-logs"] },
-    "node/history": { may: ["model", "ports", "node/job-logs"] },
+    "node/logs": { may: ["model", "ports"] },
+    "node/history": { may: ["model", "ports", "node/logs"] },
     "frameworks/built-in.ts": {
       may: [
         "ports",

@@ -241,7 +241,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "compose-behaves",
   },
-  { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
+  { sources: agent("node/history/ node/logs/ adapters/docker/tasks/"), tests: "yesterday" },
   { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
   { sources: ["docs/start/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },
   {
@@ -277,10 +277,7 @@ export const subjects: readonly Subject[] = [
     tests: "cloud",
   },
   {
-    sources: [
-      ...agent("frameworks/jobs/ lib/calendar/ node/job-logs/"),
-      ...provider("resources/job/"),
-    ],
+    sources: [...agent("frameworks/jobs/ lib/calendar/ node/logs/"), ...provider("resources/job/")],
     tests: "jobs-simulation jobs-kills job-output chronos",
   },
   {

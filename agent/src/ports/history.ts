@@ -22,7 +22,7 @@ export const weekMs = 7 * dayMs;
 
 /** The last output of an instance. While the instance runs, its copy has the outcome `lost`. */
 export interface InstanceCopy extends EndedInstance {
-  /** Lines in the form of `job-logs/copy-lines.ts`, in base64. */
+  /** Lines in the form of `node/logs/copy-lines.ts`, in base64. */
   readonly data: string;
 }
 

@@ -24,7 +24,7 @@ export interface LogSearch {
 
 /** What one agent asks another. It travels as JSON, so fields may be added but not changed. */
 export interface NodeQuestion extends LogQuestion {
-  /** The search has seen everything up to this position (`node/logs/findings.ts`). */
+  /** The search has seen everything up to this position (`node/logs/week/findings.ts`). */
   readonly after: string;
   readonly limit: number;
   readonly limitBytes: number;

@@ -40,7 +40,7 @@ export interface CopyPiece {
   readonly runs: number;
   /** The number of bytes before this piece. undefined: the sender only asks for the state. */
   readonly offset: number | undefined;
-  /** Whole lines in the form of `job-logs/copy-lines.ts`. */
+  /** Whole lines in the form of `node/logs/copy-lines.ts`. */
   readonly data: Uint8Array;
 }
 

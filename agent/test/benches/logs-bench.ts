@@ -2,11 +2,11 @@ import { constants, gunzipSync, gzipSync } from "node:zlib";
 import { pagesOf } from "../../src/contract/log-pages";
 import type { Member } from "../../src/model/mesh/member";
 import type { TaskRecord, TaskState } from "../../src/model/task/task";
-import { ClusterSearch } from "../../src/node/logs/cluster-search";
+import { ClusterSearch } from "../../src/node/logs/week/cluster-search";
 import { LogCollector } from "../../src/node/logs/log-collector";
-import { roleOf } from "../../src/node/logs/log-files";
-import { LogStore } from "../../src/node/logs/log-store";
-import { NodeSearch } from "../../src/node/logs/node-search";
+import { roleOf } from "../../src/node/logs/week/log-files";
+import { LogStore } from "../../src/node/logs/week/log-store";
+import { NodeSearch } from "../../src/node/logs/week/node-search";
 import { sleep } from "../../src/ports/clock";
 import type {
   FoundLine,

@@ -1,7 +1,7 @@
 import type { TaskSpec } from "../../src/model/task/task";
 import { taskLabels } from "../../src/model/task/task-labels";
-import { OutputCopier } from "../../src/node/job-logs/output-copier";
-import { OutputKeeper } from "../../src/node/job-logs/output-keeper";
+import { OutputCopier } from "../../src/node/logs/jobs/output-copier";
+import { OutputKeeper } from "../../src/node/logs/jobs/output-keeper";
 import type { EndedContainer } from "../../src/ports/containers";
 import type { CopyPiece, CopyState } from "../../src/ports/output-copies";
 import type { OutputQuery } from "../../src/ports/task-output";

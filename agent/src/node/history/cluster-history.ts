@@ -18,8 +18,8 @@ import type {
   UsageView,
 } from "../../ports/history";
 import type { OutputLine, OutputQuery } from "../../ports/task-output";
-import { isLater } from "../job-logs/instance-keeper";
-import { linesIn } from "../job-logs/instance-lines";
+import { isLater } from "../logs/instances/instance-keeper";
+import { linesIn } from "../logs/instances/instance-lines";
 import { figuresOf, summedRequests } from "./requests/request-rows";
 import { rowMs, summed } from "./usage-rows";
 

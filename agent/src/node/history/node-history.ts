@@ -15,8 +15,8 @@ import type {
 } from "../../ports/history";
 import type { Log } from "../../ports/log";
 import type { Shelf } from "../../ports/shelf";
-import { InstanceCopier } from "../job-logs/instance-copier";
-import { InstanceKeeper } from "../job-logs/instance-keeper";
+import { InstanceCopier } from "../logs/instances/instance-copier";
+import { InstanceKeeper } from "../logs/instances/instance-keeper";
 import { ClusterHistory } from "./cluster-history";
 import { RecentRequests } from "./requests/recent-requests";
 import { ReportListener } from "./requests/report-listener";

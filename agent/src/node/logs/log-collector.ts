@@ -5,9 +5,9 @@ import { type Clock, every, sleep, type Timer, withinMs } from "../../ports/cloc
 import type { Log } from "../../ports/log";
 import type { GrowingLog, OpenGrowingLog } from "../../ports/log-search";
 import { outputTimeOf } from "../../ports/output-copies";
-import { roleOf } from "./log-files";
-import type { LogStore } from "./log-store";
-import { TaskWriter } from "./task-writer";
+import { roleOf } from "./week/log-files";
+import type { LogStore } from "./week/log-store";
+import { TaskWriter } from "./week/task-writer";
 
 interface CollectorWorld {
   readonly clock: Clock;

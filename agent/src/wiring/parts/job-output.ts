@@ -4,9 +4,9 @@ import { connectDockerSource } from "../../adapters/docker/tasks/output-source";
 import { systemClock } from "../../adapters/system/clock";
 import { copyService } from "../../api/grpc/copy-service";
 import { serve } from "../../api/grpc/peer-server";
-import { OutputCopier } from "../../node/job-logs/output-copier";
-import { OutputKeeper } from "../../node/job-logs/output-keeper";
-import { OutputNodes } from "../../node/job-logs/output-nodes";
+import { OutputCopier } from "../../node/logs/jobs/output-copier";
+import { OutputKeeper } from "../../node/logs/jobs/output-keeper";
+import { OutputNodes } from "../../node/logs/jobs/output-nodes";
 import type { Containers } from "../../ports/containers";
 import type { NodePart, PartContext } from "../part";
 

@@ -5,10 +5,10 @@ import { connectGrowingLogs } from "../../adapters/docker/tasks/container-log";
 import { systemClock } from "../../adapters/system/clock";
 import { logService } from "../../api/grpc/log-service";
 import { serve } from "../../api/grpc/peer-server";
-import { ClusterSearch } from "../../node/logs/cluster-search";
+import { ClusterSearch } from "../../node/logs/week/cluster-search";
 import { LogCollector } from "../../node/logs/log-collector";
-import { LogStore } from "../../node/logs/log-store";
-import { NodeSearch } from "../../node/logs/node-search";
+import { LogStore } from "../../node/logs/week/log-store";
+import { NodeSearch } from "../../node/logs/week/node-search";
 import type { Containers } from "../../ports/containers";
 import type { NodePart, PartContext } from "../part";
 

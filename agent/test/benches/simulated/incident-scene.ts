@@ -1,7 +1,7 @@
 /** A very busy site on very large nodes, after a bad release and several hasty ones. */
 import type { RaisedProblem } from "../../../src/contract/index";
 import { problemOf } from "../../../src/frameworks/requests/problem";
-import { unsearched } from "../../../src/node/logs/gaps";
+import { unsearched } from "../../../src/node/logs/week/gaps";
 import { ClusterWorld } from "../../simulation/cluster-world";
 import { deploy, sized, startAgents, untilAllRun, type LoggedPast, type Scene } from "./scene";
 import { webServer } from "./shop-programs";

@@ -1,5 +1,5 @@
-import { withoutTerminalCodes } from "../../model/terminal-codes";
-import type { KeptLine, LogQuestion } from "../../ports/log-search";
+import { withoutTerminalCodes } from "../../../model/terminal-codes";
+import type { KeptLine, LogQuestion } from "../../../ports/log-search";
 import { headBytes } from "./task-writer";
 
 export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "stream"> {

@@ -1,6 +1,6 @@
-import { outputTimeOf } from "../../ports/output-copies";
-import type { OutputQuery } from "../../ports/task-output";
-import type { CopyLine } from "./copy-lines";
+import { outputTimeOf } from "../../../ports/output-copies";
+import type { OutputQuery } from "../../../ports/task-output";
+import type { CopyLine } from "../copy-lines";
 
 /** Reads the lines of a copy from their beginning. */
 type Open = () => AsyncIterable<readonly CopyLine[]>;

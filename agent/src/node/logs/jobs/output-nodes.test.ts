@@ -1,9 +1,9 @@
-import { member } from "../../../test/samples/specs";
-import { MemoryShelf } from "../../../test/fakes/memory-shelf";
-import { silentLog } from "../../../test/fakes/silent-log";
-import { VirtualClock } from "../../../test/fakes/virtual-clock";
-import type { Member } from "../../model/mesh/member";
-import { type CopyKeeper, type CopyState, outputTimeOf } from "../../ports/output-copies";
+import { member } from "../../../../test/samples/specs";
+import { MemoryShelf } from "../../../../test/fakes/memory-shelf";
+import { silentLog } from "../../../../test/fakes/silent-log";
+import { VirtualClock } from "../../../../test/fakes/virtual-clock";
+import type { Member } from "../../../model/mesh/member";
+import { type CopyKeeper, type CopyState, outputTimeOf } from "../../../ports/output-copies";
 import { OutputKeeper } from "./output-keeper";
 import { OutputNodes } from "./output-nodes";
 

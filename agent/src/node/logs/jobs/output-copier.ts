@@ -1,10 +1,10 @@
-import type { OutputCopies } from "../../model/task/output-copies";
-import { outputCopiesOf } from "../../model/task/output-copies";
-import type { TaskSpec, TaskStatus } from "../../model/task/task";
-import type { Clock } from "../../ports/clock";
-import type { Containers, EndedContainer } from "../../ports/containers";
-import type { Log } from "../../ports/log";
-import type { CopyKeeper, OutputSource } from "../../ports/output-copies";
+import type { OutputCopies } from "../../../model/task/output-copies";
+import { outputCopiesOf } from "../../../model/task/output-copies";
+import type { TaskSpec, TaskStatus } from "../../../model/task/task";
+import type { Clock } from "../../../ports/clock";
+import type { Containers, EndedContainer } from "../../../ports/containers";
+import type { Log } from "../../../ports/log";
+import type { CopyKeeper, OutputSource } from "../../../ports/output-copies";
 import { CopyLoop } from "./copy-loop";
 
 export interface CopierWorld {

@@ -1,11 +1,11 @@
-import { fitsAny, isInScopes } from "../../model/access/scopes";
-import { Semaphore } from "../../model/semaphore";
-import type { Clock } from "../../ports/clock";
-import type { NodeAnswer, NodeQuestion } from "../../ports/log-search";
-import { outputTimeOf, wallMsOf } from "../../ports/output-copies";
+import { fitsAny, isInScopes } from "../../../model/access/scopes";
+import { Semaphore } from "../../../model/semaphore";
+import type { Clock } from "../../../ports/clock";
+import type { NodeAnswer, NodeQuestion } from "../../../ports/log-search";
+import { outputTimeOf, wallMsOf } from "../../../ports/output-copies";
 import { FileScan } from "./file-scan";
 import { missing, unread } from "./gaps";
-import type { LogCollector } from "./log-collector";
+import type { LogCollector } from "../log-collector";
 import { compare, folderOf, ownerOf, type Period } from "./log-files";
 import type { LogStore } from "./log-store";
 

@@ -1,12 +1,12 @@
-import { grouped } from "../../model/groups";
-import { Semaphore } from "../../model/semaphore";
-import type { Clock } from "../../ports/clock";
-import { weekMs } from "../../ports/history";
-import type { Gzip } from "../../ports/log-search";
-import { outputTimeOf } from "../../ports/output-copies";
-import { readWhole, type Shelf } from "../../ports/shelf";
-import { copiesBeyond } from "../job-logs/instance-retention";
-import { entryBytes } from "../job-logs/retention";
+import { grouped } from "../../../model/groups";
+import { Semaphore } from "../../../model/semaphore";
+import type { Clock } from "../../../ports/clock";
+import { weekMs } from "../../../ports/history";
+import type { Gzip } from "../../../ports/log-search";
+import { outputTimeOf } from "../../../ports/output-copies";
+import { readWhole, type Shelf } from "../../../ports/shelf";
+import { copiesBeyond } from "../instances/instance-retention";
+import { entryBytes } from "../jobs/retention";
 import { compare, entryAt, type LogFile, type Loss, pathOf } from "./log-files";
 
 interface StoreWorld {

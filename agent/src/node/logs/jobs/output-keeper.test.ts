@@ -1,10 +1,10 @@
-import { copiedTask } from "../../../test/benches/output-bench";
-import { MemoryShelf } from "../../../test/fakes/memory-shelf";
-import { silentLog } from "../../../test/fakes/silent-log";
-import { VirtualClock } from "../../../test/fakes/virtual-clock";
-import { type CopyPiece, outputTimeOf } from "../../ports/output-copies";
-import type { OutputQuery } from "../../ports/task-output";
-import { type CopyLine, encodeLines, endAt } from "./copy-lines";
+import { copiedTask } from "../../../../test/benches/output-bench";
+import { MemoryShelf } from "../../../../test/fakes/memory-shelf";
+import { silentLog } from "../../../../test/fakes/silent-log";
+import { VirtualClock } from "../../../../test/fakes/virtual-clock";
+import { type CopyPiece, outputTimeOf } from "../../../ports/output-copies";
+import type { OutputQuery } from "../../../ports/task-output";
+import { type CopyLine, encodeLines, endAt } from "../copy-lines";
 import { OutputKeeper } from "./output-keeper";
 
 const { id } = copiedTask("nightly.20260101T020000Z.0.1");

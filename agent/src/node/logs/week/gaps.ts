@@ -1,5 +1,5 @@
 /** The sentences by which a search says what it could not see. */
-import type { LogGap } from "../../ports/log-search";
+import type { LogGap } from "../../../ports/log-search";
 import { type Loss, ownerOf, type Period } from "./log-files";
 
 const ofNodes = {

@@ -1,5 +1,5 @@
-import type { Clock } from "../../ports/clock";
-import type { FoundLine, KeptLine, NodeQuestion } from "../../ports/log-search";
+import type { Clock } from "../../../ports/clock";
+import type { FoundLine, KeptLine, NodeQuestion } from "../../../ports/log-search";
 import { FileText, type LineFilter } from "./file-text";
 import { edgesOf, Findings, positionOf, sizeOf } from "./findings";
 import type { LogFile } from "./log-files";

@@ -1,11 +1,11 @@
-import { errorMessage } from "../../model/error-message";
-import { attemptNameOf } from "../../model/task/output-copies";
-import type { Clock, Timer } from "../../ports/clock";
-import type { Log } from "../../ports/log";
-import type { CopyPiece, CopyState } from "../../ports/output-copies";
-import { isPlain, readWhole, type Shelf } from "../../ports/shelf";
-import type { OutputQuery } from "../../ports/task-output";
-import { type CopyLine, decodeLines } from "./copy-lines";
+import { errorMessage } from "../../../model/error-message";
+import { attemptNameOf } from "../../../model/task/output-copies";
+import type { Clock, Timer } from "../../../ports/clock";
+import type { Log } from "../../../ports/log";
+import type { CopyPiece, CopyState } from "../../../ports/output-copies";
+import { isPlain, readWhole, type Shelf } from "../../../ports/shelf";
+import type { OutputQuery } from "../../../ports/task-output";
+import { type CopyLine, decodeLines } from "../copy-lines";
 import { readCopy } from "./read-copy";
 import {
   entryBytes,

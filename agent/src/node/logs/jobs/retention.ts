@@ -1,5 +1,5 @@
 /** Decides what a node keeps of the copies that it has been sent. */
-import type { ShelfEntry } from "../../ports/shelf";
+import type { ShelfEntry } from "../../../ports/shelf";
 
 /** A file of a copy: the bytes from `offset` on. Its name has the offset, the node and the container. */
 export interface Segment {

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
-import { containerOf, copiedTask, OutputBench } from "../../../test/benches/output-bench";
-import { someOf } from "../../../test/share";
+import { containerOf, copiedTask, OutputBench } from "../../../../test/benches/output-bench";
+import { someOf } from "../../../../test/share";
 import { pieceBytes } from "./copy-loop";
 
 const task = copiedTask("nightly.20260101T020000Z.0.1");

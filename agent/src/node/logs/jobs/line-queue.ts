@@ -1,6 +1,6 @@
-import { errorMessage } from "../../model/error-message";
-import type { Clock } from "../../ports/clock";
-import { type CopyLine, encodeLines } from "./copy-lines";
+import { errorMessage } from "../../../model/error-message";
+import type { Clock } from "../../../ports/clock";
+import { type CopyLine, encodeLines } from "../copy-lines";
 
 /**
  * Lines on their way from a stream to one sender. While the queue is full, the stream is not read.

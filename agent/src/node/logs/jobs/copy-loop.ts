@@ -1,10 +1,10 @@
-import { backOffMs } from "../../model/back-off";
-import { errorMessage } from "../../model/error-message";
-import { type Clock, sleep } from "../../ports/clock";
-import type { Log } from "../../ports/log";
-import type { CopyKeeper, CopyPiece, CopyState, OutputSource } from "../../ports/output-copies";
-import type { OutputLine } from "../../ports/task-output";
-import { type CopyLine, encodeLines, endAt, gapAt, ofTask } from "./copy-lines";
+import { backOffMs } from "../../../model/back-off";
+import { errorMessage } from "../../../model/error-message";
+import { type Clock, sleep } from "../../../ports/clock";
+import type { Log } from "../../../ports/log";
+import type { CopyKeeper, CopyPiece, CopyState, OutputSource } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
+import { type CopyLine, encodeLines, endAt, gapAt, ofTask } from "../copy-lines";
 import { KnownLines } from "./known-lines";
 import { LineQueue } from "./line-queue";
 

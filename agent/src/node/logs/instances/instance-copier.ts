@@ -1,11 +1,11 @@
-import { errorMessage } from "../../model/error-message";
-import { Semaphore } from "../../model/semaphore";
-import { serviceOf } from "../../model/task/output-copies";
-import { isTerminal, type TaskRecord, type TaskStatus } from "../../model/task/task";
-import { type Clock, type Timer, withinMs, sleep } from "../../ports/clock";
-import type { ContainerLog, InstanceCopy, Neighbours, OpenContainerLog } from "../../ports/history";
-import { dayMs } from "../../ports/history";
-import type { Log } from "../../ports/log";
+import { errorMessage } from "../../../model/error-message";
+import { Semaphore } from "../../../model/semaphore";
+import { serviceOf } from "../../../model/task/output-copies";
+import { isTerminal, type TaskRecord, type TaskStatus } from "../../../model/task/task";
+import { type Clock, type Timer, withinMs, sleep } from "../../../ports/clock";
+import type { ContainerLog, InstanceCopy, Neighbours, OpenContainerLog } from "../../../ports/history";
+import { dayMs } from "../../../ports/history";
+import type { Log } from "../../../ports/log";
 import type { InstanceKeeper } from "./instance-keeper";
 import { lastLines } from "./instance-lines";
 

@@ -1,5 +1,5 @@
-import type { CopyState } from "../../ports/output-copies";
-import type { OutputLine } from "../../ports/task-output";
+import type { CopyState } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
 
 /**
  * The last lines of a copy, by their times. The engine returns them again when reading goes on

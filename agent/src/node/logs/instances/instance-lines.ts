@@ -1,8 +1,8 @@
 /** Cuts the end of an instance's output to a copy, and reads that copy. */
-import type { ContainerLog, InstanceCopy } from "../../ports/history";
-import { outputTimeOf } from "../../ports/output-copies";
-import type { OutputLine, OutputQuery } from "../../ports/task-output";
-import { type CopyLine, decodeLines, encodeLines, gapAt, ofTask } from "./copy-lines";
+import type { ContainerLog, InstanceCopy } from "../../../ports/history";
+import { outputTimeOf } from "../../../ports/output-copies";
+import type { OutputLine, OutputQuery } from "../../../ports/task-output";
+import { type CopyLine, decodeLines, encodeLines, gapAt, ofTask } from "../copy-lines";
 
 export interface CopySize {
   readonly lines: number;

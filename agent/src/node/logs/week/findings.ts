@@ -2,7 +2,7 @@
  * A line's position is its time and its task. Positions compare as texts and order all lines of a
  * cluster, so one position tells every node where a search goes on.
  */
-import type { FoundLine, KeptLine, NodeQuestion } from "../../ports/log-search";
+import type { FoundLine, KeptLine, NodeQuestion } from "../../../ports/log-search";
 import { compare, type Period } from "./log-files";
 
 type Order = NodeQuestion["order"];

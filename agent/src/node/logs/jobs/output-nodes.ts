@@ -1,7 +1,7 @@
-import type { Member } from "../../model/mesh/member";
-import { attemptNameOf } from "../../model/task/output-copies";
-import { type Clock, withinMs } from "../../ports/clock";
-import type { CopyKeeper, CopyState, OutputArchive } from "../../ports/output-copies";
+import type { Member } from "../../../model/mesh/member";
+import { attemptNameOf } from "../../../model/task/output-copies";
+import { type Clock, withinMs } from "../../../ports/clock";
+import type { CopyKeeper, CopyState, OutputArchive } from "../../../ports/output-copies";
 import type { OutputKeeper } from "./output-keeper";
 
 interface NodesWorld {

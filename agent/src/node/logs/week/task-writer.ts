@@ -1,6 +1,6 @@
-import type { GrowingLog, LinePlace, PlacedLine } from "../../ports/log-search";
-import { outputTimeOf, wallMsOf } from "../../ports/output-copies";
-import { type CopyLine, encodeLines } from "../job-logs/copy-lines";
+import type { GrowingLog, LinePlace, PlacedLine } from "../../../ports/log-search";
+import { outputTimeOf, wallMsOf } from "../../../ports/output-copies";
+import { type CopyLine, encodeLines } from "../copy-lines";
 import { folderOf, type LogFile } from "./log-files";
 import type { LogStore } from "./log-store";
 

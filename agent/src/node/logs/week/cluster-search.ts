@@ -1,10 +1,10 @@
-import { errorMessage } from "../../model/error-message";
-import type { Member, MemberStatus } from "../../model/mesh/member";
-import { Semaphore } from "../../model/semaphore";
-import { type Clock, withinMs } from "../../ports/clock";
-import { ControlError } from "../../ports/control";
-import { weekMs } from "../../ports/history";
-import type { Log } from "../../ports/log";
+import { errorMessage } from "../../../model/error-message";
+import type { Member, MemberStatus } from "../../../model/mesh/member";
+import { Semaphore } from "../../../model/semaphore";
+import { type Clock, withinMs } from "../../../ports/clock";
+import { ControlError } from "../../../ports/control";
+import { weekMs } from "../../../ports/history";
+import type { Log } from "../../../ports/log";
 import type {
   LogGap,
   LogPage,
@@ -12,7 +12,7 @@ import type {
   LogSearch,
   NodeAnswer,
   NodeQuestion,
-} from "../../ports/log-search";
+} from "../../../ports/log-search";
 import { Findings, firstPosition } from "./findings";
 import { unsearched } from "./gaps";
 

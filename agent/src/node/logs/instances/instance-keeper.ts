@@ -1,10 +1,10 @@
-import { Semaphore } from "../../model/semaphore";
-import { instanceNameOf } from "../../model/task/output-copies";
-import type { Clock } from "../../ports/clock";
-import type { EndedInstance, InstanceCopy } from "../../ports/history";
-import { isPlain, readWhole, type Shelf } from "../../ports/shelf";
+import { Semaphore } from "../../../model/semaphore";
+import { instanceNameOf } from "../../../model/task/output-copies";
+import type { Clock } from "../../../ports/clock";
+import type { EndedInstance, InstanceCopy } from "../../../ports/history";
+import { isPlain, readWhole, type Shelf } from "../../../ports/shelf";
 import { bytesOf, copiesBeyond, keptCopies } from "./instance-retention";
-import { entryBytes, limitOf } from "./retention";
+import { entryBytes, limitOf } from "../jobs/retention";
 
 interface CopyFile extends EndedInstance {
   readonly path: string;

@@ -1,6 +1,6 @@
 /** Decides which copies of instances' output a node keeps. */
-import { instanceNameOf } from "../../model/task/output-copies";
-import { dayMs, type EndedInstance, weekMs } from "../../ports/history";
+import { instanceNameOf } from "../../../model/task/output-copies";
+import { dayMs, type EndedInstance, weekMs } from "../../../ports/history";
 
 const kept = { newest: 10, firstOfDay: 3, afterSteadyRun: 10 } as const;
 const steadyMs = 10 * 60_000;

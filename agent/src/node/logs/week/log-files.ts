@@ -2,10 +2,10 @@
  * The files of the week's logs, in one folder for each service or job. A file's name says all that is
  * known about it, so there is no index that could disagree, and one rename commits an append.
  */
-import { jobsRole } from "../../model/job";
-import { servicesRole } from "../../model/sharing/role";
-import { attemptNameOf, instanceNameOf } from "../../model/task/output-copies";
-import type { LinePlace } from "../../ports/log-search";
+import { jobsRole } from "../../../model/job";
+import { servicesRole } from "../../../model/sharing/role";
+import { attemptNameOf, instanceNameOf } from "../../../model/task/output-copies";
+import type { LinePlace } from "../../../ports/log-search";
 
 /** Lines of one task from `first` to `last`, both included. */
 export interface Period {
@@ -16,7 +16,7 @@ export interface Period {
   readonly last: string;
 }
 
-/** Gzip of lines in the form of `job-logs/copy-lines.ts`. Their times rise strictly. */
+/** Gzip of lines in the form of `node/logs/copy-lines.ts`. Their times rise strictly. */
 export interface LogFile extends Period {
   /** Counts the files of the task. */
   readonly number: number;
