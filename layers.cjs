@@ -73,8 +73,9 @@ const layers = {
     "node/routes": { may: ["model", "ports"] },
     "node/links": { may: ["model", "ports"] },
     "node/self-test": { may: ["model", "contract", "ports"] },
-    "node/logs": { may: ["model", "ports"] },
-    "node/history": { may: ["model", "ports", "node/logs"] },
+    "node/kit": { may: ["model", "ports"] },
+    "node/logs": { may: ["model", "ports", "node/kit"] },
+    "node/history": { may: ["model", "ports", "node/kit"] },
     "frameworks/built-in.ts": {
       may: [
         "ports",

@@ -51,11 +51,16 @@ export type LogNews =
 
 export interface GrowingLog {
   readonly spec: Pick<TaskSpec, "framework">;
+  readonly startedAtMs: number;
+  /** undefined: the container ran when its log was opened. */
+  readonly exit: { readonly time: string; readonly code: number } | undefined;
   /** The lines after this one, or all. Throws ContainerError. */
   after(place: LinePlace | undefined): AsyncIterable<LogNews>;
+  /** As `after`, but it looks only at this many last lines. If they lack the place, it drops some. */
+  newest(lines: number, place: LinePlace | undefined): AsyncIterable<LogNews>;
   /** Calls once, when the log may have grown. undefined: this log cannot be watched. */
   onGrowth(listener: () => void): Timer | undefined;
-  /** It has grown so much since the last read that the next should not wait. */
+  /** It has grown so much since the last `after` that the next should not wait. */
   hasGrownMuch(): boolean;
 }
 

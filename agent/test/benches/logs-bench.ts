@@ -1,68 +1,16 @@
-import { constants, gunzipSync, gzipSync } from "node:zlib";
 import { pagesOf } from "../../src/contract/log-pages";
 import type { Member } from "../../src/model/mesh/member";
-import type { TaskRecord, TaskState } from "../../src/model/task/task";
+import { NodeLogs } from "../../src/node/logs/node-logs";
 import { ClusterSearch } from "../../src/node/logs/week/cluster-search";
-import { LogCollector } from "../../src/node/logs/log-collector";
 import { roleOf } from "../../src/node/logs/week/log-files";
-import { LogStore } from "../../src/node/logs/week/log-store";
-import { NodeSearch } from "../../src/node/logs/week/node-search";
 import { sleep } from "../../src/ports/clock";
-import type {
-  FoundLine,
-  GrowingLog,
-  LinePlace,
-  LogNews,
-  LogPage,
-  LogQuestion,
-  PlacedLine,
-} from "../../src/ports/log-search";
-import { outputTimeOf } from "../../src/ports/output-copies";
+import type { FoundLine, Gzip, LogPage, LogQuestion } from "../../src/ports/log-search";
+import { FakeLog } from "../fakes/fake-log";
+import { logShelves, logsWorld, syncGzip } from "../fakes/logs-world";
 import { MemoryShelf } from "../fakes/memory-shelf";
 import { silentLog } from "../fakes/silent-log";
 import { VirtualClock } from "../fakes/virtual-clock";
-import { member } from "../samples/specs";
-
-class FakeLog implements GrowingLog {
-  readonly lines: PlacedLine[] = [];
-  reads = 0;
-  readMs = 0;
-  isFlood = false;
-  state: TaskState = "TASK_RUNNING";
-  private grown: (() => void) | undefined;
-
-  constructor(
-    readonly spec: { readonly id: string; readonly framework: string },
-    private readonly clock: VirtualClock,
-  ) {}
-
-  write(text: string, more: Partial<PlacedLine> = {}): void {
-    const place = { time: outputTimeOf(this.clock.wallMs()), number: this.lines.length + 1 };
-    this.lines.push({ ...place, stream: "stdout", text: Buffer.from(text), isEnd: true, ...more });
-    this.grown?.();
-  }
-
-  async *after(place: LinePlace | undefined): AsyncGenerator<LogNews> {
-    this.reads++;
-    const lines = this.lines.slice(place?.number ?? 0);
-    if (this.readMs > 0) await sleep(this.clock, this.readMs);
-    while (lines.length > 0) yield { lines: lines.splice(0, 7) };
-  }
-
-  onGrowth(listener: () => void) {
-    this.grown = listener;
-    return { cancel: () => (this.grown = undefined) };
-  }
-
-  hasGrownMuch(): boolean {
-    return this.isFlood;
-  }
-
-  get record(): TaskRecord {
-    const { spec, state } = this;
-    return { spec, status: { state, containerId: spec.id } } as TaskRecord;
-  }
-}
+import { member, taskSpec } from "../samples/specs";
 
 /** A container has the id of its task. */
 class LogNode {
@@ -70,7 +18,7 @@ class LogNode {
   readonly shelf: MemoryShelf;
   budgetMiB: number | undefined;
   unpackMs = 0;
-  agent: { readonly collector: LogCollector; readonly search: NodeSearch };
+  agent: NodeLogs;
 
   constructor(
     private readonly self: string,
@@ -81,9 +29,9 @@ class LogNode {
   }
 
   run(id: string, framework = roleOf(id) ?? ""): FakeLog {
-    const log = new FakeLog({ id, framework }, this.clock);
+    const log = new FakeLog(taskSpec(id, { framework }), this.clock);
     this.logs.set(id, log);
-    this.agent.collector.heard(log.record);
+    this.agent.heard(log.record);
     return log;
   }
 
@@ -93,34 +41,24 @@ class LogNode {
   }
 
   async restart(): Promise<void> {
-    await this.agent.collector.stop();
+    await this.agent.stop();
     this.agent = this.start();
     await this.clock.advanceSettled(0);
   }
 
-  private start(): LogNode["agent"] {
-    const { self, clock, shelf, budgetMiB, logs } = this;
-    // Threads would not keep to simulated time.
-    const gzip = {
-      pack: (data: Uint8Array) => Promise.resolve(gzipSync(data, { level: 1 })),
-      unpack: async (data: Uint8Array) => {
+  private start(): NodeLogs {
+    const { self, clock, budgetMiB } = this;
+    const gzip: Gzip = {
+      ...syncGzip,
+      unpack: async (...packed) => {
         if (this.unpackMs > 0) await sleep(clock, this.unpackMs);
-        return gunzipSync(data, { finishFlush: constants.Z_SYNC_FLUSH });
+        return syncGzip.unpack(...packed);
       },
     };
-    const store = new LogStore({ clock, shelf, gzip, budgetMiB });
-    const that = (isRunning: boolean) =>
-      [...logs.values()].filter(({ state }) => (state === "TASK_RUNNING") === isRunning);
-    const collector = new LogCollector({
-      clock,
-      store,
-      log: silentLog,
-      open: (id) => Promise.resolve(logs.get(id)),
-      tasks: () => that(true).map(({ record }) => record),
-      ended: () => Promise.resolve(that(false).map(({ spec: { id } }) => ({ id, taskId: id }))),
-    });
-    collector.start();
-    return { collector, search: new NodeSearch({ self, clock, store, collector }) };
+    const shelves = { ...logShelves(clock), week: this.shelf };
+    const agent = new NodeLogs({ ...logsWorld(clock, this.logs), self, shelves, gzip, budgetMiB });
+    agent.start();
+    return agent;
   }
 }
 

@@ -25,7 +25,7 @@ import { ScriptedExec } from "../fakes/scripted-exec";
 import { silentLog } from "../fakes/silent-log";
 import type { ClusterWorld } from "../simulation/cluster-world";
 import { incidentScene } from "./simulated/incident-scene";
-import { simulatedPast } from "./simulated/past";
+import { simulatedCrash, simulatedPast } from "./simulated/past";
 import { pastLogs } from "./simulated/past-logs";
 import { diskScene, emptyScene, largeScene } from "./simulated/plain-scenes";
 import { SimulatedOutput } from "./simulated/programs";
@@ -172,6 +172,7 @@ class SimulatedApis {
         log: silentLog,
         output,
         history: simulatedPast(world),
+        instances: simulatedCrash(),
         logSearch: pastLogs(scene),
         exec: this.execOn(name),
         console: (api) =>

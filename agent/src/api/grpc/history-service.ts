@@ -5,9 +5,6 @@ import { jsonCall, type PeerService } from "./peer-service";
 export const historyService: PeerService<HistoryCalls> = {
   name: "covey.history.v1.History",
   calls: {
-    keepOutput: jsonCall,
-    listOutput: jsonCall,
-    readOutput: jsonCall,
     keepUsage: jsonCall,
     readUsage: jsonCall,
     keepRequests: jsonCall,

@@ -10,6 +10,7 @@ import { copyService } from "./copy-service";
 import { connect } from "./dialer";
 import { type GrpcServer, startGrpc } from "./gate";
 import { historyService } from "./history-service";
+import { instanceService } from "./log-service";
 import { serve } from "./peer-server";
 import { volumeService } from "./volume-service";
 
@@ -24,10 +25,8 @@ beforeAll(async () => {
     serve(backupService, { List: own, Fetch: own, Read: own }),
     serve(blobService, { Order: own, Read: own, Doubt: own, Preload: own, Build: own }),
     serve(copyService, { Keep: own, Find: own }),
+    serve(instanceService, { keepOutput: own, listOutput: own, readOutput: own }),
     serve(historyService, {
-      keepOutput: own,
-      listOutput: own,
-      readOutput: own,
       keepUsage: own,
       readUsage: own,
       keepRequests: own,

@@ -13,6 +13,7 @@ import type { Control } from "../../ports/control";
 import type { SecretsControl } from "../../ports/control/secrets";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { History } from "../../ports/history";
+import type { InstanceCopies } from "../../ports/instance-copies";
 import type { Forwarding } from "../../ports/forwarding";
 import type { Log } from "../../ports/log";
 import type { LogSearch } from "../../ports/log-search";
@@ -42,7 +43,7 @@ import type { ApiExtension } from "./extension";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
-import { historyRoutes, noHistory } from "./history-routes";
+import { historyRoutes, noHistory, noInstances } from "./history-routes";
 import { logSearchRoute, noLogSearch } from "./log-search-route";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
@@ -77,7 +78,9 @@ export interface ApiOptions extends StatusParts {
   readonly forwarding?: Forwarding | undefined;
   /** Output that outlived its container. undefined: there is none. */
   readonly archive?: OutputArchive | undefined;
-  /** Ended instances and past usage. undefined: nothing is kept. */
+  /** The last lines of instances. undefined: nothing is kept. */
+  readonly instances?: InstanceCopies | undefined;
+  /** Past usage and requests. undefined: nothing is kept. */
   readonly history?: History | undefined;
   /** The last week's output on all nodes. undefined: nothing is kept. */
   readonly logSearch?: LogSearch | undefined;
@@ -189,8 +192,8 @@ export function createApi(options: ApiOptions): Api {
 
 function taskWorldOf(options: ApiOptions, guard: Guard): TaskWorld {
   const { control, output = noOutput, archive = noArchive } = options;
-  const { history = noHistory, logSearch = noLogSearch } = options;
-  return { control, output, archive, history, logSearch, guard, streams: new Set() };
+  const { instances = noInstances, history = noHistory, logSearch = noLogSearch } = options;
+  return { control, output, archive, instances, history, logSearch, guard, streams: new Set() };
 }
 
 type App = ReturnType<typeof createServer>;

@@ -4,6 +4,7 @@ import { usageSchema } from "../../contract/requests";
 import { api } from "../../contract/routes";
 import { servicesRole } from "../../model/sharing/role";
 import type { History } from "../../ports/history";
+import type { InstanceCopies } from "../../ports/instance-copies";
 import { maySee } from "../access/access";
 import { parseName, parseQuery } from "./input";
 import type { TaskWorld } from "./send-output";
@@ -13,7 +14,7 @@ export const historyRoutes: readonly TaskRoute[] = [
   {
     ...api.endedInstances,
     answer: (world: TaskWorld, request: FastifyRequest): Promise<unknown> =>
-      world.history.ended(readableService(world, request)),
+      world.instances.ended(readableService(world, request)),
   },
   {
     ...api.serviceUsage,
@@ -51,9 +52,12 @@ function readableService({ guard }: TaskWorld, request: FastifyRequest): string 
   return name;
 }
 
-export const noHistory: History = {
+export const noInstances: InstanceCopies = {
   ended: () => Promise.resolve({ instances: [], silent: [] }),
   lines: () => Promise.resolve(undefined),
+};
+
+export const noHistory: History = {
   requests: () => Promise.resolve({ services: [], silent: [] }),
   usage: () => Promise.resolve({ fromMs: 0, toMs: 0, stepMs: 0, points: [], silent: [] }),
 };

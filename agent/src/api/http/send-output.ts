@@ -12,6 +12,7 @@ import { instanceNameOf } from "../../model/task/output-copies";
 import { isTerminal } from "../../model/task/task";
 import type { Control } from "../../ports/control";
 import type { History } from "../../ports/history";
+import type { InstanceCopies } from "../../ports/instance-copies";
 import type { LogSearch } from "../../ports/log-search";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-output";
@@ -25,6 +26,7 @@ export interface TaskWorld {
   readonly control: () => Control;
   readonly output: TaskOutput;
   readonly archive: OutputArchive;
+  readonly instances: InstanceCopies;
   readonly history: History;
   readonly logSearch: LogSearch;
   readonly guard: Guard;
@@ -108,13 +110,13 @@ function isOutOfReach(refusal: unknown): boolean {
  * lines. Throws `refusal` if that has another reason, or if nothing is kept.
  */
 export async function keptLines(
-  { history, logSearch, guard }: TaskWorld,
+  { instances, logSearch, guard }: TaskWorld,
   request: FastifyRequest,
   { id, query }: { readonly id: string; readonly query: OutputQuery },
   refusal: unknown,
 ): Promise<Lines> {
   if (!isOutOfReach(refusal)) throw refusal;
-  const [copy, week] = await Promise.all([history.lines(id, query), weekOf(logSearch, id)]);
+  const [copy, week] = await Promise.all([instances.lines(id, query), weekOf(logSearch, id)]);
   // The budget may have left less of the week than the copy has.
   const isWeekLonger = week && week.first <= (copy?.[0]?.time ?? week.first);
   const lines = isWeekLonger

@@ -1,4 +1,5 @@
-import type { Neighbours } from "../../ports/history";
+import type { HistoryCalls } from "../../ports/history";
+import type { Neighbours } from "../kit/neighbours";
 import type { RowKeeper } from "./row-keeper";
 
 /** Keeps a message small, also where a row has hundreds of services. */
@@ -12,7 +13,7 @@ export class RowWriter {
 
   constructor(
     private readonly keeper: RowKeeper,
-    private readonly neighbours: Neighbours,
+    private readonly neighbours: Neighbours<HistoryCalls>,
     private readonly call: "keepUsage" | "keepRequests",
   ) {}
 

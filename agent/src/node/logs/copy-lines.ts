@@ -16,7 +16,9 @@ export interface CopyLine {
   readonly isEnd: boolean;
 }
 
-const newline = 10;
+export const newline = 10;
+/** Precede the text of each line that a task wrote. */
+export const headBytes = "2026-01-01T02:00:00.123456789Z stdout F ".length;
 const space = 32;
 const kinds = ["stdout", "stderr", "gap", "end"] as const;
 const nothing = new Uint8Array();
@@ -86,6 +88,11 @@ function readLine(line: Uint8Array): CopyLine | undefined {
 }
 
 const timeLength = "2026-01-01T02:00:00.123456789Z".length;
+
+/** The time of the line that begins at this offset. */
+export function timeAt(data: Buffer, offset: number): string {
+  return data.toString("latin1", offset, offset + timeLength);
+}
 
 function isTime(text: string): boolean {
   return /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z$/.test(text);

@@ -1,10 +1,10 @@
 import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
-import { isTerminal, type TaskRecord } from "../../model/task/task";
 import { type Clock, every, sleep, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
-import type { GrowingLog, OpenGrowingLog } from "../../ports/log-search";
+import type { GrowingLog, LinePlace, OpenGrowingLog } from "../../ports/log-search";
 import { outputTimeOf } from "../../ports/output-copies";
+import { cutEnd, type EndSize, type LogEnd } from "./log-end";
 import { roleOf } from "./week/log-files";
 import type { LogStore } from "./week/log-store";
 import { TaskWriter } from "./week/task-writer";
@@ -14,10 +14,13 @@ interface CollectorWorld {
   readonly log: Log;
   readonly store: LogStore;
   readonly open: OpenGrowingLog;
-  /** undefined: the agent does not know its tasks yet. */
-  readonly tasks: () => readonly TaskRecord[] | undefined;
-  /** The containers that the engine keeps of ended tasks. */
-  readonly ended: () => Promise<readonly { readonly id: string; readonly taskId: string }[]>;
+}
+
+export interface ReadEnd extends LogEnd, Pick<GrowingLog, "startedAtMs" | "exit"> {
+  /** Calendar time. All earlier lines were read. */
+  readonly readAtMs: number;
+  /** Resolves when later lines may exist, or the container ends. undefined: nothing will tell. */
+  readonly grown: Promise<void> | undefined;
 }
 
 interface Source {
@@ -25,9 +28,11 @@ interface Source {
   readonly container: string;
   readonly writer: TaskWriter;
   log?: GrowingLog | undefined;
-  /** Set while the log is known to have no news. */
-  watch?: Timer | undefined;
+  /** Ends with the log's next growth. The week and all copies share it. */
+  watch?: (Timer & { readonly grown: Promise<void> }) | undefined;
   reading?: Promise<void> | undefined;
+  /** The log may have lines that the week lacks. */
+  isBehind: boolean;
   isEnded: boolean;
   hasFailed: boolean;
   /** When the last successful read began. */
@@ -43,38 +48,56 @@ const lookEveryMs = 1000;
 const restFactor = 4;
 /** A read that was slow because the engine was must not hold up all others. */
 const restMostMs = 30_000;
-const tidyEveryMs = 600_000;
 const removalWaitsMs = 30_000;
 const stopWithinMs = 2000;
 
-/** Decides when each container's log is copied to the store. Silent containers need no timer. */
+/**
+ * Watches and reads the logs of this node's containers: all lines for the week, and the end for
+ * copies. Silent containers need no timer.
+ */
 export class LogCollector {
-  /** By container. An ended one stays until its log has been read. */
+  /** By container. An ended one stays until the week has its log. */
   private readonly sources = new Map<string, Source>();
+  /** The reads of ends that are under way. */
+  private readonly ends = new Map<string, Promise<ReadEnd | undefined>>();
   private readonly turns = new Semaphore(2);
   private looks: Timer | undefined;
-  private tidying: Timer | undefined;
   private isWorking = false;
   private isStopped = false;
-  private hasListedEnded = false;
 
   constructor(private readonly world: CollectorWorld) {}
 
-  start(): void {
-    const tidy = (): void =>
-      void this.tidy().catch((error: unknown) => {
-        this.world.log.warn("could not tidy the kept logs", { reason: errorMessage(error) });
-      });
-    this.tidying = every(this.world.clock, tidyEveryMs, tidy);
-    tidy();
-    this.adopt();
+  /** The container runs, or has ended. Saying so again changes nothing. */
+  add(task: string, container: string, isEnded: boolean): void {
+    const known = this.sources.get(container);
+    if (this.isStopped || (known && (known.isEnded || !isEnded))) return;
+    const one = known ?? {
+      task,
+      container,
+      writer: new TaskWriter(this.world.store, task),
+      isBehind: true,
+      isEnded,
+      hasFailed: false,
+      readAtMs: -Infinity,
+      dueAtMs: 0,
+      restsUntilMs: 0,
+    };
+    one.isEnded = isEnded;
+    one.watch?.cancel();
+    this.sources.set(container, one);
+    this.plan(one, gatherMs.first);
   }
 
-  /** Something happened to a task of this node. */
-  heard({ spec, status: { state, containerId } }: TaskRecord): void {
-    if (containerId === undefined || roleOf(spec.id) !== spec.framework) return;
-    if (state === "TASK_RUNNING" || isTerminal(state))
-      this.add(spec.id, containerId, isTerminal(state));
+  /**
+   * Reads the last lines of a log, or of its part after a place. This waits neither for the week's
+   * turns nor for its disk, because a flood or a full disk must not cost a copy. Equal questions
+   * share one read. undefined: there is no such log. Throws ContainerError.
+   */
+  endOf(container: string, size: EndSize, after?: LinePlace): Promise<ReadEnd | undefined> {
+    const question = JSON.stringify([container, size, after]);
+    return this.ends.getOrInsertComputed(question, () =>
+      this.readEnd(container, size, after).finally(() => this.ends.delete(question)),
+    );
   }
 
   /**
@@ -90,8 +113,8 @@ export class LogCollector {
     const nowMs = clock.nowMs();
     const behind = (): Source[] =>
       [...this.sources.values()].filter(
-        ({ task, watch, reading, readAtMs }) =>
-          (!watch || reading !== undefined) && readAtMs < nowMs - ageMs && isChosen(task),
+        ({ task, isBehind, reading, readAtMs }) =>
+          (isBehind || reading !== undefined) && readAtMs < nowMs - ageMs && isChosen(task),
       );
     const reads = behind().map(async (one) => {
       const restMs = one.restsUntilMs - nowMs;
@@ -115,44 +138,47 @@ export class LogCollector {
   async stop(): Promise<void> {
     this.isStopped = true;
     const all = [...this.sources.values()];
-    for (const timer of [this.looks, this.tidying]) timer?.cancel();
+    this.looks?.cancel();
     for (const one of all) this.forget(one);
     const reads = Promise.all(all.flatMap(({ reading }) => reading ?? []));
     await withinMs(this.world.clock, stopWithinMs, reads);
   }
 
-  /** The tasks that ran before this agent may never report again. */
-  private adopt(): void {
-    const tasks = this.world.tasks();
-    if (tasks) for (const task of tasks) this.heard(task);
-    else if (!this.isStopped) this.world.clock.after(lookEveryMs, () => this.adopt());
+  private async readEnd(
+    container: string,
+    size: EndSize,
+    after: LinePlace | undefined,
+  ): Promise<ReadEnd | undefined> {
+    const one = this.sources.get(container);
+    // Only a log that is opened after the container's end knows of that end.
+    const log = await (one?.isEnded === false ? this.logOf(one) : this.world.open(container));
+    if (!log) return undefined;
+    const grown = one && this.watch(one, log);
+    const readAtMs = this.world.clock.wallMs();
+    // One more line shows whether the end is the whole.
+    const end = await cutEnd(log.newest(size.lines + 1, after), size);
+    return { ...end, startedAtMs: log.startedAtMs, exit: log.exit, readAtMs, grown };
   }
 
-  private async tidy(): Promise<void> {
-    const { ended, store } = this.world;
-    await store.tidy();
-    if (this.hasListedEnded) return;
-    // An earlier agent may have stopped before it had read them.
-    for (const { id, taskId } of await ended()) if (roleOf(taskId)) this.add(taskId, id, true);
-    this.hasListedEnded = true;
+  private async logOf(one: Source): Promise<GrowingLog | undefined> {
+    return (one.log ??= await this.world.open(one.container));
   }
 
-  private add(task: string, container: string, isEnded: boolean): void {
-    const known = this.sources.get(container);
-    if (this.isStopped || (known && (known.isEnded || !isEnded))) return;
-    const one = known ?? {
-      task,
-      container,
-      writer: new TaskWriter(this.world.store, task),
-      isEnded,
-      hasFailed: false,
-      readAtMs: -Infinity,
-      dueAtMs: 0,
-      restsUntilMs: 0,
+  /** INVARIANT: it comes before each read, so that no line falls in between. */
+  private watch(one: Source, log: GrowingLog): Promise<void> | undefined {
+    if (one.watch || one.isEnded || this.isStopped) return one.watch?.grown;
+    const { promise: grown, resolve } = Promise.withResolvers<undefined>();
+    const cancel = (): void => {
+      timer?.cancel();
+      one.watch = undefined;
+      resolve(undefined);
     };
-    one.isEnded = isEnded;
-    this.sources.set(container, one);
-    this.plan(one, gatherMs.first);
+    const timer = log.onGrowth(() => {
+      cancel();
+      if (!one.isBehind) this.plan(one, gatherMs.watched);
+    });
+    one.watch = timer && { grown, cancel };
+    return one.watch?.grown;
   }
 
   private forget(one: Source): void {
@@ -162,8 +188,7 @@ export class LogCollector {
 
   private plan(one: Source, delayMs: number): void {
     const { clock } = this.world;
-    one.watch?.cancel();
-    one.watch = undefined;
+    one.isBehind = true;
     one.dueAtMs = clock.nowMs() + delayMs;
     this.looks ??= every(clock, lookEveryMs, () => void this.readDue());
   }
@@ -171,7 +196,7 @@ export class LogCollector {
   private async readDue(): Promise<void> {
     if (this.isWorking) return;
     const { clock } = this.world;
-    const waiting = [...this.sources.values()].filter(({ watch }) => !watch);
+    const waiting = [...this.sources.values()].filter(({ isBehind }) => isBehind);
     if (waiting.length === 0) {
       this.looks?.cancel();
       this.looks = undefined;
@@ -210,7 +235,7 @@ export class LogCollector {
   }
 
   private async copy(one: Source): Promise<void> {
-    const log = (one.log ??= await this.world.open(one.container));
+    const log = await this.logOf(one);
     if (!log && one.hasFailed) await one.writer.giveUp(outputTimeOf(this.world.clock.wallMs()));
     // The tasks of other frameworks may have any id, and other rights apply to them.
     if (!log || log.spec.framework !== roleOf(one.task)) {
@@ -219,13 +244,12 @@ export class LogCollector {
     }
     const isLast = one.isEnded;
     this.plan(one, gatherMs.unwatched);
-    // The watch begins before the read, so that no line falls in between.
-    one.watch = log.onGrowth(() => this.plan(one, gatherMs.watched));
+    one.isBehind = !this.watch(one, log);
     await one.writer.copy(log);
     if (isLast) this.forget(one);
   }
 }
 
-function isDue({ watch, restsUntilMs, dueAtMs, log }: Source, nowMs: number): boolean {
-  return !watch && nowMs >= restsUntilMs && (nowMs >= dueAtMs || log?.hasGrownMuch() === true);
+function isDue({ isBehind, restsUntilMs, dueAtMs, log }: Source, nowMs: number): boolean {
+  return isBehind && nowMs >= restsUntilMs && (nowMs >= dueAtMs || log?.hasGrownMuch() === true);
 }

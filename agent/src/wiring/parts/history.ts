@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { openShelf } from "../../adapters/disk/shelf";
-import { connectContainerLogs } from "../../adapters/docker/tasks/container-log";
 import { connectMeters } from "../../adapters/docker/tasks/meters";
 import { connectDockerExec } from "../../adapters/docker/tasks/task-exec";
 import { balancerReports } from "../../adapters/haproxy/reports";
@@ -16,7 +15,7 @@ export interface HistoryPart extends NodePart {
   readonly totals: () => Promise<readonly ServiceTotals[]>;
 }
 
-/** The last output, the usage and the requests of services: this node's on others, and others' here. */
+/** The usage and the requests of services: this node's on others, and others' here. */
 export function historyPart({ config, docker, log, peers, node }: PartContext): HistoryPart {
   const shelf = (folder: string) => openShelf(join(config.dataDir, folder));
   const client = peers.client(historyService);
@@ -25,14 +24,9 @@ export function historyPart({ config, docker, log, peers, node }: PartContext): 
     clock: systemClock,
     log,
     members: () => peers.members(),
-    shelves: {
-      output: shelf("instance-output"),
-      usage: shelf("usage"),
-      requests: shelf("requests"),
-    },
+    shelves: { usage: shelf("usage"), requests: shelf("requests") },
     followReports: balancerReports(connectDockerExec(docker)),
     meters: connectMeters(docker),
-    openLog: connectContainerLogs(docker),
     ask: (name, call, request) => client.call(name, call, request),
     tasks: () => node().tasks(),
   });

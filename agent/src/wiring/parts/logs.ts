@@ -3,12 +3,10 @@ import { systemGzip } from "../../adapters/disk/gzip";
 import { openShelf } from "../../adapters/disk/shelf";
 import { connectGrowingLogs } from "../../adapters/docker/tasks/container-log";
 import { systemClock } from "../../adapters/system/clock";
-import { logService } from "../../api/grpc/log-service";
+import { instanceService, logService } from "../../api/grpc/log-service";
 import { serve } from "../../api/grpc/peer-server";
+import { NodeLogs } from "../../node/logs/node-logs";
 import { ClusterSearch } from "../../node/logs/week/cluster-search";
-import { LogCollector } from "../../node/logs/log-collector";
-import { LogStore } from "../../node/logs/week/log-store";
-import { NodeSearch } from "../../node/logs/week/node-search";
 import type { Containers } from "../../ports/containers";
 import type { NodePart, PartContext } from "../part";
 
@@ -16,41 +14,40 @@ export interface LogsPart extends NodePart {
   readonly beforeRemoval: (container: string) => Promise<void>;
 }
 
-/** A week of the output of this node's tasks, and the search in that of all nodes. */
+/** The output of this node's tasks, the copies of other nodes' output, and the search in all nodes. */
 export function logsPart(
   { config, docker, log, peers, node }: PartContext,
   containers: () => Containers,
 ): LogsPart {
-  const world = { self: docker.node, clock: systemClock, log };
-  const store = new LogStore({
+  const world = { self: docker.node, clock: systemClock, log, members: () => peers.members() };
+  const shelf = (folder: string) => openShelf(join(config.dataDir, folder));
+  const [week, instances] = [peers.client(logService), peers.client(instanceService)];
+  const logs = new NodeLogs({
     ...world,
-    shelf: openShelf(join(config.dataDir, "task-logs")),
+    open: connectGrowingLogs(docker),
+    shelves: { week: shelf("task-logs"), instances: shelf("instance-output") },
     gzip: systemGzip,
     budgetMiB: config.logs?.budgetMiB,
-  });
-  const collector = new LogCollector({
-    ...world,
-    store,
-    open: connectGrowingLogs(docker),
     tasks: () => node().tasks(),
     ended: async () => (await containers().stock([], [])).ended,
+    askAboutInstances: (name, call, request) => instances.call(name, call, request),
   });
-  const own = new NodeSearch({ ...world, store, collector });
-  const client = peers.client(logService);
   const search = new ClusterSearch({
     ...world,
-    members: () => peers.members(),
     voters: () => peers.voters(),
     ask: (name, question) =>
-      name === world.self ? own.answer(question) : client.call(name, "search", question),
+      name === world.self ? logs.search.answer(question) : week.call(name, "search", question),
   });
   return {
-    beforeRemoval: (container) => collector.beforeRemoval(container),
-    services: [serve(logService, { search: (question) => own.answer(question) })],
-    api: { logSearch: search },
-    taskChanged: (task) => collector.heard(task),
+    beforeRemoval: (container) => logs.collector.beforeRemoval(container),
+    services: [
+      serve(logService, { search: (question) => logs.search.answer(question) }),
+      serve(instanceService, logs.instances.answers),
+    ],
+    api: { logSearch: search, instances: logs.instances },
+    taskChanged: (task) => logs.heard(task),
     memberChanged: ({ name }, status) => search.memberChanged(name, status),
-    afterStart: () => collector.start(),
-    stop: () => collector.stop(),
+    afterStart: () => logs.start(),
+    stop: () => logs.stop(),
   };
 }

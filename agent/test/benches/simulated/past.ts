@@ -10,13 +10,9 @@ import {
   rowMs,
   rowOf,
 } from "../../../src/node/history/usage-rows";
-import type {
-  History,
-  HistoryExchange,
-  UsageFigures,
-  UsageQuestion,
-} from "../../../src/ports/history";
+import type { History, UsageFigures, UsageQuestion } from "../../../src/ports/history";
 import { dayMs } from "../../../src/ports/history";
+import type { InstanceCopies } from "../../../src/ports/instance-copies";
 import { outputTimeOf } from "../../../src/ports/output-copies";
 import type { ClusterWorld } from "../../simulation/cluster-world";
 import { pastRequests } from "./past-requests";
@@ -27,7 +23,7 @@ import { pastRequests } from "./past-requests";
  */
 export function simulatedPast(world: ClusterWorld): History {
   const { clock } = world;
-  const ask = (node: string, _call: string, question: UsageQuestion) => {
+  const ask = (node: string, question: UsageQuestion) => {
     if (question.kind === "node" && question.name !== node) return Promise.resolve({ series: [] });
     const tasks = world
       .machine(node)
@@ -40,21 +36,27 @@ export function simulatedPast(world: ClusterWorld): History {
     );
     return Promise.resolve({ series: [{ node, points: pointsIn(rows, question) }] });
   };
-  const cluster = new ClusterHistory({
-    clock,
-    ask: ask as HistoryExchange,
-    nodes: () => world.names,
+  const askAll = async (_call: string, question: UsageQuestion) => ({
+    answers: await Promise.all(world.names.map((node) => ask(node, question))),
+    silent: [],
   });
-  const failure = { node: "n1", outcome: "failed", exitCode: 137, ranMs: 2 * dayMs } as const;
-  const crashed = { ...failure, task: "web.27x0gfcqw3cmn.55ec502f", atMs: Date.now() - dayMs };
-  const time = outputTimeOf(crashed.atMs);
-  const line = { time, stream: "stderr", text: Buffer.from("out of memory"), isEnd: true } as const;
+  const cluster = new ClusterHistory(clock, { askAll });
   return {
     usage: async (subject, range) => {
       const view = await cluster.usage(subject, range);
       return { ...view, requests: pastRequests(subject.name, view, clock.wallMs()) };
     },
-    requests: () => cluster.requests(),
+    requests: () => Promise.resolve({ services: [], silent: [] }),
+  };
+}
+
+/** One instance of `web` crashed yesterday. */
+export function simulatedCrash(): InstanceCopies {
+  const failure = { node: "n1", outcome: "failed", exitCode: 137, ranMs: 2 * dayMs } as const;
+  const crashed = { ...failure, task: "web.27x0gfcqw3cmn.55ec502f", atMs: Date.now() - dayMs };
+  const time = outputTimeOf(crashed.atMs);
+  const line = { time, stream: "stderr", text: Buffer.from("out of memory"), isEnd: true } as const;
+  return {
     ended: (service) =>
       Promise.resolve({ instances: service === "web" ? [crashed] : [], silent: [] }),
     lines: (task) => Promise.resolve(task === crashed.task ? [line] : undefined),

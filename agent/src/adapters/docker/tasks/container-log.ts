@@ -2,44 +2,19 @@
 import { statSync, watch } from "node:fs";
 import type { ContainerInspectInfo } from "dockerode";
 import type { Timer } from "../../../ports/clock";
-import type { OpenContainerLog } from "../../../ports/history";
 import type { OpenGrowingLog } from "../../../ports/log-search";
-import { systemClock } from "../../system/clock";
 import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineOptions } from "../engine/engine-calls";
 import { decodeSpec, label } from "../spec-label";
 import { engineLog, untilBreak } from "./engine-log";
-import { withoutHangingTails } from "./hanging-tails";
+import { readNewest, withoutHangingTails } from "./hanging-tails";
 import { readNews } from "./read-log";
 import { fullTime } from "./timed-frames";
 
-const readWithinMs = 30_000;
-/** For logs without a file that the agent may watch, as with other log drivers. */
-const lookAgainMs = 5 * 60_000;
 /** A log may have gigabytes. A read that breaks off keeps what it has got. */
 const newsWithinMs = 120_000;
 /** Well below the smallest log, which has 1 MB. */
 const muchBytes = 128 * 1024;
-
-export function connectContainerLogs(options: EngineOptions): OpenContainerLog {
-  const { docker, engine } = connectEngine(options);
-  return async (id) => {
-    const info = await withLog({ docker, engine }, id);
-    if (!info) return undefined;
-    const log = engineLog({ docker, engine }, info);
-    const { State: state, LogPath: file } = info;
-    return {
-      startedAtMs: Date.parse(state.StartedAt),
-      endedAtMs: state.Status === "exited" ? Date.parse(state.FinishedAt) : undefined,
-      async *tail(tail) {
-        yield* untilBreak(
-          await log.open({ follow: false, tail }, AbortSignal.timeout(readWithinMs)),
-        );
-      },
-      onGrowth: (listener) => onChange(file, listener) ?? systemClock.after(lookAgainMs, listener),
-    };
-  };
-}
 
 export function connectGrowingLogs(options: EngineOptions): OpenGrowingLog {
   const connection = connectEngine(options);
@@ -48,15 +23,22 @@ export function connectGrowingLogs(options: EngineOptions): OpenGrowingLog {
     if (!info) return undefined;
     const log = withoutHangingTails(engineLog(connection, info));
     const { framework } = decodeSpec(info.Config.Labels[label.spec] ?? "", []);
-    const { LogPath: file } = info;
+    const { LogPath: file, State: state } = info;
     const created = fullTime(info.Created);
     let readBytes = 0;
     return {
       spec: { framework },
+      startedAtMs: Date.parse(state.StartedAt),
+      exit:
+        state.Status === "exited"
+          ? { time: fullTime(state.FinishedAt), code: state.ExitCode }
+          : undefined,
       after: (last) => {
         readBytes = sizeOf(file);
         return untilBreak(readNews(log, { last, created }, AbortSignal.timeout(newsWithinMs)));
       },
+      newest: (most, last) =>
+        untilBreak(readNewest(log, { last, created, most }, AbortSignal.timeout(newsWithinMs))),
       onGrowth: (listener) => onChange(file, listener),
       hasGrownMuch: () => {
         // A smaller file has been rotated.

@@ -2,8 +2,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { someOf } from "../../../../test/share";
 import { outputTimeOf } from "../../../ports/output-copies";
+import type { LinePlace } from "../../../ports/log-search";
 import type { OutputLine } from "../../../ports/task-output";
-import { type EngineLog, EngineReadError, type LogPart, readLog } from "./read-log";
+import { type EngineLog, EngineReadError, type LogPart, readLog, readNews } from "./read-log";
 
 /** Behaves as Docker 20 does at a rotation: a followed stream drops lines, ends, stalls or fails. */
 class RotatingLog implements EngineLog {
@@ -44,7 +45,7 @@ class RotatingLog implements EngineLog {
     return () => clearImmediate(timer);
   }
 
-  private write(count: number): void {
+  write(count: number): void {
     for (let left = count; left > 0; left--) {
       // The parts of a long line have one time.
       if (this.random.chance(0.7)) this.atMs += this.stepMs;
@@ -133,4 +134,41 @@ it("a full log says on stderr that its beginning may be missing", async () => {
 it.each(seeds)("a log that fills while it is followed raises no doubt (%s)", async (seed) => {
   const log = Object.assign(new RotatingLog(new SeededRandom(seed), Infinity), { fullBytes: 720 });
   expect(await read(log, {})).toEqual(log.written.map(textOf));
+});
+
+/** The texts of the news, with "dropped" where lines are missing, and the last line's place. */
+async function news(log: EngineLog, last: LinePlace | undefined, most: number) {
+  const found = { texts: [] as string[], last };
+  for await (const some of readNews(
+    log,
+    { last, created: "", most },
+    new AbortController().signal,
+  )) {
+    found.texts.push(...("lines" in some ? some.lines.map(textOf) : ["dropped"]));
+    if ("lines" in some) found.last = some.lines.at(-1) ?? found.last;
+  }
+  return found;
+}
+
+it.each(seeds)("news within a limit is exact, or the last lines after a gap (%s)", async (seed) => {
+  const random = new SeededRandom(seed);
+  const log = new RotatingLog(random, Infinity);
+  let { last } = await news(log, undefined, 2000);
+  for (let round = 0; round < 6; round++) {
+    const [before, count] = [log.written.length, random.pick([0, 1, 127, 128, 1500, 2500])];
+    log.write(count);
+    const found = await news(log, last, 2000);
+    const texts = log.written.slice(before).map(textOf);
+    expect(found.texts).toEqual(count < 2000 ? texts : ["dropped", ...texts.slice(-2000)]);
+    ({ last } = found);
+  }
+});
+
+it("asks once for the news of a short log, even after its first line", async () => {
+  const log = new RotatingLog(new SeededRandom("short"), Infinity);
+  log.written.length = 1;
+  const { last } = await news(log, undefined, 2000);
+  const open = jest.spyOn(log, "open");
+  expect((await news(log, last, 2000)).texts).toEqual([]);
+  expect(open).toHaveBeenCalledTimes(1);
 });

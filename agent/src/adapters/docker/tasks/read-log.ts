@@ -35,7 +35,7 @@ export interface EngineLog {
 export class EngineReadError extends Error {}
 
 /** The engine reads a tail from the end of the log, so a short one is cheap. */
-const tails = [128, 1024, 8192, 65_536, undefined] as const;
+const [shortTail, ...longerTails] = [128, 1024, 8192, 65_536] as const;
 /** The engine stores each line as JSON, with its stream and time. */
 const overheadBytes = 72;
 
@@ -72,14 +72,22 @@ export async function* readLog(
   yield* chosen();
 }
 
+export interface NewsQuery {
+  readonly last: LinePlace | undefined;
+  readonly created: string;
+  /** Only this many last lines are read. undefined: as many as it takes. */
+  readonly most?: number | undefined;
+}
+
 /** The lines after `last`, or all lines of a container that was made at `created`. */
 export async function* readNews(
   log: EngineLog,
-  { last, created }: { readonly last: LinePlace | undefined; readonly created: string },
+  { last, created, most }: NewsQuery,
   signal: AbortSignal,
 ): AsyncGenerator<LogNews> {
-  const reader = new LogReader(log, {}, "stderr", signal);
+  const reader = new LogReader(log, { tail: most }, "stderr", signal);
   reader.last = last;
+  reader.most = most;
   let first: string | undefined;
   let hasDropped = false;
   for await (const lines of reader.news()) {
@@ -155,6 +163,8 @@ function placer(): (line: OutputLine) => PlacedLine {
 class LogReader {
   /** The last line that was read. undefined: there has been none. */
   last: LinePlace | undefined;
+  /** The longest tail in which `last` is sought. undefined: the whole log. */
+  most: number | undefined;
   private hasWarned = false;
 
   constructor(
@@ -168,10 +178,10 @@ class LogReader {
   async *news(): AsyncGenerator<Placed> {
     const { last, first } = this;
     if (last) {
-      for (const tail of tails) if (yield* this.after(last, tail)) return;
+      if (yield* this.seek(last)) return;
       this.hasWarned = true;
       yield [notice(last.time, this.gapStream, gapText)];
-      yield* this.read({});
+      yield* this.read({ tail: this.most });
       return;
     }
     this.first = { since: first.since };
@@ -180,15 +190,32 @@ class LogReader {
     else yield* this.read(first);
   }
 
-  /** Returns false if this tail lacks `last`. A whole log is searched, as its times may be out of order. */
-  private async *after(last: LinePlace, tail: number | undefined): AsyncGenerator<Placed, boolean> {
+  /** Yields the lines after `last`. Returns false if no tail has it. */
+  private async *seek(last: LinePlace): AsyncGenerator<Placed, boolean> {
+    const { most } = this;
+    const open = (tail: number | undefined) => this.log.open({ follow: false, tail }, this.signal);
+    // A log that is shorter than this tail is whole, so it needs no further request.
+    const short: Lines[] = [];
+    for await (const lines of await open(shortTail)) short.push(lines);
+    if (yield* this.after(last, short, short.flat().length < shortTail)) return true;
+    for (const tail of longerTails.filter((lines) => lines < (most ?? Infinity)))
+      if (yield* this.after(last, await open(tail), false)) return true;
+    return yield* this.after(last, await open(most), true);
+  }
+
+  /** Returns false if this tail lacks `last`. The longest is searched, as its times may be out of order. */
+  private async *after(
+    last: LinePlace,
+    tail: AsyncIterable<Lines> | Iterable<Lines>,
+    isLongest: boolean,
+  ): AsyncGenerator<Placed, boolean> {
     const placeOf = placer();
     let oldest: string | undefined;
     let isFound = false;
     let bytes = 0;
-    for await (const lines of await this.log.open({ follow: false, tail }, this.signal)) {
+    for await (const lines of tail) {
       oldest ??= lines[0]?.time;
-      if (tail !== undefined && !reaches(oldest, last)) return false;
+      if (!isLongest && !reaches(oldest, last)) return false;
       bytes += sizeOf(lines);
       const fresh: PlacedLine[] = [];
       for (const line of lines) {

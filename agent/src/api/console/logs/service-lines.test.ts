@@ -4,7 +4,7 @@ import { type Name, ThreeAgents } from "../../../../test/benches/three-agents";
 import { samplePrincipal } from "../../../../test/fakes/principals";
 import { sampleTask } from "../../../../test/samples/views";
 import type { LogEvents } from "../../../contract/console";
-import { noHistory } from "../../http/history-routes";
+import { noInstances } from "../../http/history-routes";
 import { mergeLimits } from "./merged-logs";
 
 const ann = samplePrincipal("ann", { read: ["services"] });
@@ -64,7 +64,7 @@ describe("the lines of a service", () => {
     const line = { stream: "stdout", time, text: Buffer.from("kept"), isEnd: true } as const;
     await agents.close();
     agents = await ThreeAgents.start({
-      history: { ...noHistory, lines: () => Promise.resolve([line]) },
+      instances: { ...noInstances, lines: () => Promise.resolve([line]) },
     });
     agents.principals.take([ann]);
     const { control, archive } = agents.at("n1");

@@ -29,7 +29,7 @@ export async function sendServiceLines(
   const stream = limit.open<LogEvents>(request, reply);
   stream.endWithRights();
   const logs = new MergedLogs(world, stream, { authorization, query });
-  void world.history.ended(service).then(({ instances }) => logs.takeKept(instances));
+  void world.instances.ended(service).then(({ instances }) => logs.takeKept(instances));
   await followMaster(
     world,
     {

@@ -2,36 +2,39 @@ import { errorMessage } from "../../../model/error-message";
 import { Semaphore } from "../../../model/semaphore";
 import { serviceOf } from "../../../model/task/output-copies";
 import { isTerminal, type TaskRecord, type TaskStatus } from "../../../model/task/task";
-import { type Clock, type Timer, withinMs, sleep } from "../../../ports/clock";
-import type { ContainerLog, InstanceCopy, Neighbours, OpenContainerLog } from "../../../ports/history";
+import { type Clock, withinMs, sleep } from "../../../ports/clock";
 import { dayMs } from "../../../ports/history";
+import type { InstanceCalls, InstanceCopy } from "../../../ports/instance-copies";
 import type { Log } from "../../../ports/log";
+import { wallMsOf } from "../../../ports/output-copies";
+import type { Neighbours } from "../../kit/neighbours";
+import type { LogCollector, ReadEnd } from "../log-collector";
 import type { InstanceKeeper } from "./instance-keeper";
-import { lastLines } from "./instance-lines";
 
 interface CopierWorld {
   readonly clock: Clock;
   readonly log: Log;
-  readonly openLog: OpenContainerLog;
+  readonly collector: Pick<LogCollector, "endOf">;
   readonly keeper: InstanceKeeper;
-  readonly neighbours: Neighbours;
+  readonly neighbours: Neighbours<InstanceCalls>;
 }
 
 interface Running {
   readonly task: string;
   readonly container: string;
-  log?: ContainerLog | undefined;
-  growth?: Timer;
+  wasRead: boolean;
   /** Its next copy is planned. */
   isDue: boolean;
-  /** Where its last copy went, and when. */
-  sent?: { readonly to: string; readonly atMs: number } | undefined;
+  /** Where its last copy went, and when that is renewed although no growth was reported. */
+  sent?: { readonly to: string; readonly renewAtMs: number } | undefined;
 }
 
 const sizes = {
-  ended: { lines: 2000, bytes: 256 * 1024 },
-  running: { lines: 200, bytes: 32 * 1024 },
+  ended: { lines: 2000, bytes: 256 * 1024, hasHeads: false },
+  running: { lines: 200, bytes: 32 * 1024, hasHeads: false },
 } as const;
+/** `catchUp` comes up to a minute later, so a log without a watch is copied every 5 minutes. */
+const renewAfterMs = { watched: dayMs, unwatched: 4 * 60_000 } as const;
 /** New output waits this long, so that one copy carries many lines. */
 const gatherMs = 10_000;
 /** The pause after a copy bounds what all running instances of a node can cost. */
@@ -54,18 +57,18 @@ export class InstanceCopier {
 
   constructor(private readonly world: CopierWorld) {}
 
-  /** Something happened to a task of this node. */
+  /** A task of this node runs, or has ended. */
   heard({ spec, status }: TaskRecord): void {
     const { id: task } = spec;
     const { state, containerId: container } = status;
     if (serviceOf(spec) === undefined) return;
-    if (isTerminal(state)) this.forget(task);
+    if (isTerminal(state)) this.running.delete(task);
     if (container === undefined) return;
     if (isTerminal(state)) {
       this.unread.set(container, status);
       void this.copyEnded(container);
-    } else if (state === "TASK_RUNNING" && !this.running.has(task)) {
-      const one = { task, container, isDue: false };
+    } else if (!this.running.has(task)) {
+      const one = { task, container, wasRead: false, isDue: false };
       this.running.set(task, one);
       this.plan(one);
     }
@@ -78,7 +81,7 @@ export class InstanceCopier {
     const next = neighbours.next();
     if (next === undefined) return;
     for (const one of this.running.values())
-      if (one.sent?.to !== next || clock.nowMs() - one.sent.atMs > dayMs) this.plan(one);
+      if (one.sent?.to !== next || clock.nowMs() > one.sent.renewAtMs) this.plan(one);
     if (this.supplied === next) return;
     this.supplied = next;
     await this.toNeighbour(() => this.supply(next));
@@ -86,26 +89,20 @@ export class InstanceCopier {
 
   /** A node that is drained stops right after its instances, so their copies get some time. */
   async stop(): Promise<void> {
-    for (const task of this.running.keys()) this.forget(task);
+    this.running.clear();
     const sent = this.endedTurns.run(() => this.sendTurns.run(() => Promise.resolve()));
     await withinMs(this.world.clock, stopWithinMs, sent);
-  }
-
-  private forget(task: string): void {
-    this.running.get(task)?.growth?.cancel();
-    this.running.delete(task);
   }
 
   private plan(one: Running): void {
     if (one.isDue) return;
     one.isDue = true;
-    one.growth?.cancel();
     const { clock, neighbours } = this.world;
     const turn = async (): Promise<void> => {
       one.isDue = false;
       const to = neighbours.next();
       if (to === undefined || !this.running.has(one.task)) return;
-      const ms = one.log ? pauseMs.again : pauseMs.first;
+      const ms = one.wasRead ? pauseMs.again : pauseMs.first;
       await this.copyRunning(one, to).catch((error: unknown) => this.failed(error));
       await sleep(clock, ms);
     };
@@ -113,31 +110,29 @@ export class InstanceCopier {
   }
 
   private async copyRunning(one: Running, to: string): Promise<void> {
-    const { clock, neighbours, openLog } = this.world;
+    const { clock, neighbours, collector } = this.world;
     const former = one.sent?.to ?? to;
     one.sent = undefined;
-    const log = (one.log ??= await openLog(one.container));
-    if (!log || !this.running.has(one.task)) return;
-    // The watch begins before the read, so that no line falls in between.
-    one.growth?.cancel();
-    one.growth = log.onGrowth(() => this.plan(one));
-    const copy = await this.copyOf(one.task, log, "lost");
+    const end = await collector.endOf(one.container, sizes.running);
+    if (!end || !this.running.has(one.task)) return;
+    one.wasRead = true;
+    void end.grown?.then(() => this.plan(one));
+    const copy = this.copyOf(one.task, end, "lost");
     if (copy.data !== "") await neighbours.ask(to, "keepOutput", copy);
-    one.sent = { to, atMs: clock.nowMs() };
+    one.sent = { to, renewAtMs: clock.nowMs() + renewAfterMs[end.grown ? "watched" : "unwatched"] };
     // A former neighbour would never hear of the end. It may be dead, so its answer does not matter.
     if (former !== to)
       neighbours.ask(former, "keepOutput", { ...copy, data: "" }).catch(() => undefined);
   }
 
   private copyEnded(container: string): Promise<void> {
-    const { keeper, neighbours, openLog } = this.world;
+    const { keeper, neighbours, collector } = this.world;
     const turn = async (): Promise<void> => {
       const status = this.unread.get(container);
-      const log = status && (await openLog(container));
-      if (log) {
+      const end = status && (await collector.endOf(container, sizes.ended));
+      if (end) {
         const outcome = status.state === "TASK_KILLED" ? "stopped" : "failed";
-        const read = await this.copyOf(status.taskId, log, outcome);
-        const copy = { ...read, exitCode: status.exitCode };
+        const copy = { ...this.copyOf(status.taskId, end, outcome), exitCode: status.exitCode };
         // The neighbour gets it even if this node's disk is full.
         void this.toNeighbour((to) => neighbours.ask(to, "keepOutput", copy));
         await keeper.keep(copy);
@@ -147,16 +142,11 @@ export class InstanceCopier {
     return this.endedTurns.run(turn).catch((error: unknown) => this.failed(error));
   }
 
-  private async copyOf(
-    task: string,
-    log: ContainerLog,
-    outcome: InstanceCopy["outcome"],
-  ): Promise<InstanceCopy> {
-    const { clock, neighbours } = this.world;
-    const atMs = log.endedAtMs ?? clock.wallMs();
-    const ranMs = Math.max(0, atMs - log.startedAtMs);
-    const data = await lastLines(log, outcome === "lost" ? sizes.running : sizes.ended);
-    return { task, node: neighbours.self, outcome, atMs, ranMs, data };
+  private copyOf(task: string, end: ReadEnd, outcome: InstanceCopy["outcome"]): InstanceCopy {
+    const atMs = end.exit ? wallMsOf(end.exit.time) : end.readAtMs;
+    const ranMs = Math.max(0, atMs - end.startedAtMs);
+    const node = this.world.neighbours.self;
+    return { task, node, outcome, atMs, ranMs, data: end.data.toString("base64") };
   }
 
   private toNeighbour(send: (to: string) => Promise<unknown>): Promise<void> {

@@ -1,7 +1,7 @@
 import { Semaphore } from "../../../model/semaphore";
 import { instanceNameOf } from "../../../model/task/output-copies";
 import type { Clock } from "../../../ports/clock";
-import type { EndedInstance, InstanceCopy } from "../../../ports/history";
+import type { EndedInstance, InstanceCopy } from "../../../ports/instance-copies";
 import { isPlain, readWhole, type Shelf } from "../../../ports/shelf";
 import { bytesOf, copiesBeyond, keptCopies } from "./instance-retention";
 import { entryBytes, limitOf } from "../jobs/retention";

@@ -1,31 +1,7 @@
-/** Cuts the end of an instance's output to a copy, and reads that copy. */
-import type { ContainerLog, InstanceCopy } from "../../../ports/history";
+import type { InstanceCopy } from "../../../ports/instance-copies";
 import { outputTimeOf } from "../../../ports/output-copies";
 import type { OutputLine, OutputQuery } from "../../../ports/task-output";
-import { type CopyLine, decodeLines, encodeLines, gapAt, ofTask } from "../copy-lines";
-
-export interface CopySize {
-  readonly lines: number;
-  /** Without the times. */
-  readonly bytes: number;
-}
-
-/** As `InstanceCopy.data`. It begins with a gap if earlier lines did not fit. */
-export async function lastLines(log: Pick<ContainerLog, "tail">, size: CopySize): Promise<string> {
-  const kept: CopyLine[] = [];
-  let bytes = 0;
-  let cut: CopyLine | undefined;
-  for await (const lines of log.tail(size.lines + 1))
-    for (const line of lines) {
-      kept.push(ofTask(line));
-      bytes += line.text.length;
-      while (kept.length > size.lines || bytes > size.bytes) {
-        cut = kept.shift();
-        bytes -= cut?.text.length ?? 0;
-      }
-    }
-  return Buffer.from(encodeLines(cut ? [gapAt(cut.time), ...kept] : kept)).toString("base64");
-}
+import { type CopyLine, decodeLines } from "../copy-lines";
 
 /** The lines that the query asks for, with a notice at each end where some are missing. */
 export async function linesIn(copy: InstanceCopy, query: OutputQuery): Promise<OutputLine[]> {

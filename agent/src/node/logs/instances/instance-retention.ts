@@ -1,6 +1,7 @@
 /** Decides which copies of instances' output a node keeps. */
 import { instanceNameOf } from "../../../model/task/output-copies";
-import { dayMs, type EndedInstance, weekMs } from "../../../ports/history";
+import { dayMs, weekMs } from "../../../ports/history";
+import type { EndedInstance } from "../../../ports/instance-copies";
 
 const kept = { newest: 10, firstOfDay: 3, afterSteadyRun: 10 } as const;
 const steadyMs = 10 * 60_000;

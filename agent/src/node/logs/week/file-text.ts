@@ -1,6 +1,6 @@
 import { withoutTerminalCodes } from "../../../model/terminal-codes";
 import type { KeptLine, LogQuestion } from "../../../ports/log-search";
-import { headBytes } from "./task-writer";
+import { headBytes } from "../copy-lines";
 
 export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "stream"> {
   /** Times in the form of the lines'. */

@@ -1,6 +1,6 @@
 import type { GrowingLog, LinePlace, PlacedLine } from "../../../ports/log-search";
 import { outputTimeOf, wallMsOf } from "../../../ports/output-copies";
-import { type CopyLine, encodeLines } from "../copy-lines";
+import { type CopyLine, encodeLines, headBytes } from "../copy-lines";
 import { folderOf, type LogFile } from "./log-files";
 import type { LogStore } from "./log-store";
 
@@ -8,7 +8,6 @@ import type { LogStore } from "./log-store";
 const fileBytes = 768 * 1024;
 /** The engine cuts lines into parts of 16 KiB. They are joined up to this size. */
 const lineBytes = 128 * 1024;
-export const headBytes = "2026-01-01T02:00:00.123456789Z stdout F ".length;
 /** The engine records the two streams slightly out of order. A larger step back is the clock's. */
 const disorderMs = 1000;
 
