@@ -1,5 +1,5 @@
 /** The paths of a task's output to the nodes that keep a copy of it, and back to its readers. */
-import type { OutputLine, OutputQuery } from "./task-output";
+import type { OutputQuery } from "./task-output";
 
 /** Calendar time in the form of `OutputLine.time`. */
 export function outputTimeOf(wallMs: number): string {
@@ -9,26 +9,6 @@ export function outputTimeOf(wallMs: number): string {
 /** The reverse, for any time in ISO 8601. */
 export function wallMsOf(time: string): number {
   return Date.parse(time);
-}
-
-/** Where reading begins. `since`: with the lines of that time. `tail`: this many before the end. */
-export type OutputStart = { readonly since: string } | { readonly tail: number } | undefined;
-
-/** The output of this node's containers. Throws ContainerError. */
-export interface OutputSource {
-  /**
-   * Follows the output until the container ends or the signal aborts. The engine is read only as
-   * fast as the reader takes the lines. undefined: there is no such container.
-   */
-  follow(
-    containerId: string,
-    from: OutputStart,
-    signal: AbortSignal,
-  ): Promise<AsyncIterable<readonly OutputLine[]> | undefined>;
-  /** How the container ended. undefined: it runs, or there is none. */
-  endOf(
-    containerId: string,
-  ): Promise<{ readonly time: string; readonly exitCode: number } | undefined>;
 }
 
 /** A piece of output that one node sends to another, which keeps a copy. */

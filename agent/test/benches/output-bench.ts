@@ -1,14 +1,15 @@
 import type { TaskSpec } from "../../src/model/task/task";
 import { taskLabels } from "../../src/model/task/task-labels";
-import { OutputCopier } from "../../src/node/logs/jobs/output-copier";
 import { OutputKeeper } from "../../src/node/logs/jobs/output-keeper";
-import type { EndedContainer } from "../../src/ports/containers";
-import type { CopyPiece, CopyState } from "../../src/ports/output-copies";
+import { NodeLogs } from "../../src/node/logs/node-logs";
+import { type CopyPiece, type CopyState, outputTimeOf } from "../../src/ports/output-copies";
 import type { OutputQuery } from "../../src/ports/task-output";
+import { FakeLog } from "../fakes/fake-log";
+import { logShelves, logsWorld } from "../fakes/logs-world";
 import { MemoryShelf } from "../fakes/memory-shelf";
-import { ScriptedSource } from "../fakes/scripted-source";
 import { silentLog } from "../fakes/silent-log";
 import { VirtualClock } from "../fakes/virtual-clock";
+import { member } from "../samples/specs";
 import { benchTask } from "./worker-bench";
 
 /** A task of a job whose output n2 and n3 copy. */
@@ -42,6 +43,10 @@ class KeepingNode {
     return answer;
   }
 
+  find(task: string): Promise<CopyState | undefined> {
+    return this.keeper.find(task);
+  }
+
   async read(task: string, query: Partial<OutputQuery> = {}): Promise<string | undefined> {
     const all = { follow: false, tail: undefined, sinceMs: undefined, stream: "both" } as const;
     const copy = await this.keeper.read(task, { ...all, ...query });
@@ -55,23 +60,36 @@ class KeepingNode {
 /** The agent of n1 with its containers' output, and two nodes that copy it. */
 export class OutputBench {
   readonly clock = new VirtualClock();
-  readonly source = new ScriptedSource(this.clock);
   readonly nodes = { n2: new KeepingNode(this.clock), n3: new KeepingNode(this.clock) };
-  /** Containers that are kept for their logs. */
-  ended: EndedContainer[] = [];
-  private copier = this.makeCopier();
+  readonly shelves = logShelves(this.clock);
+  private readonly logs = new Map<string, FakeLog>();
+  private agent = this.start();
 
-  /** Something happened to the task, whose container is named after it. */
-  hear(task: TaskSpec): void {
-    this.copier.heard(task, { containerId: containerOf(task) });
+  /** The task has a container from the first call on. */
+  logOf(task: TaskSpec): FakeLog {
+    const id = containerOf(task);
+    return this.logs.getOrInsertComputed(id, () => new FakeLog(task, this.clock, id));
   }
 
+  /** The task reports its state, even if its container is gone. */
+  hear(task: TaskSpec): void {
+    const log = this.logs.get(containerOf(task)) ?? new FakeLog(task, this.clock, "gone");
+    this.agent.heard({ ...log.record, spec: task });
+  }
+
+  /** Nanoseconds count the lines, so that each has its own time, as with a real engine. */
   write(task: TaskSpec, ...texts: readonly string[]): void {
-    this.source.write(containerOf(task), ...texts);
+    const log = this.logOf(task);
+    const now = outputTimeOf(this.clock.wallMs());
+    for (const text of texts) {
+      const nanos = String((log.lines.length + 1) % 1e6).padStart(6, "0");
+      log.write(text, { time: now.replace("000000Z", `${nanos}Z`) });
+    }
   }
 
   end(task: TaskSpec, exitCode = 0): void {
-    this.source.end(containerOf(task), exitCode);
+    this.logOf(task).end("TASK_FINISHED", exitCode);
+    this.hear(task);
   }
 
   pass(ms: number): Promise<void> {
@@ -80,24 +98,22 @@ export class OutputBench {
 
   /** The agent's process ends, and another one begins. */
   async restart(): Promise<void> {
-    this.copier.stop();
-    this.copier = this.makeCopier();
-    await this.copier.start();
+    await this.agent.stop();
+    this.agent = this.start();
   }
 
-  private makeCopier(): OutputCopier {
-    const { clock, source } = this;
-    const stock = () => Promise.resolve({ ended: this.ended, images: [], disk: undefined });
-    return new OutputCopier({
-      clock,
-      source,
-      log: silentLog,
-      containers: { stock },
-      keeperOn: (name) => this.nodes[name as "n2" | "n3"],
+  private start(): NodeLogs {
+    const agent = new NodeLogs({
+      ...logsWorld(this.clock, this.logs),
+      shelves: this.shelves,
+      members: () => [member("n2"), member("n3")],
+      dial: (name) => this.nodes[name as "n2" | "n3"],
     });
+    agent.start();
+    return agent;
   }
 }
 
-export function containerOf({ id }: TaskSpec): string {
+function containerOf({ id }: TaskSpec): string {
   return Buffer.from(id).toString("hex").slice(-12);
 }

@@ -5,21 +5,23 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { failFast, waitFor } from "../../../scripts/wait";
 import { openShelf } from "../../src/adapters/disk/shelf";
-import { connectDockerSource } from "../../src/adapters/docker/tasks/output-source";
+import { connectGrowingLogs } from "../../src/adapters/docker/tasks/container-log";
 import { systemClock } from "../../src/adapters/system/clock";
 import { copyService } from "../../src/api/grpc/copy-service";
 import { startGrpc } from "../../src/api/grpc/gate";
 import { PeerClient } from "../../src/api/grpc/peer-client";
 import { serve } from "../../src/api/grpc/peer-server";
 import type { CopyKeeper } from "../../src/ports/output-copies";
-import type { TaskSpec } from "../../src/model/task/task";
+import type { TaskRecord, TaskSpec, TaskState } from "../../src/model/task/task";
 import { taskLabels } from "../../src/model/task/task-labels";
-import { OutputCopier } from "../../src/node/logs/jobs/output-copier";
 import { OutputKeeper } from "../../src/node/logs/jobs/output-keeper";
+import { NodeLogs } from "../../src/node/logs/node-logs";
 import type { OutputQuery } from "../../src/ports/task-output";
 import { TestAuthority } from "../fakes/certificates";
+import { logsWorld } from "../fakes/logs-world";
 import { silentLog } from "../fakes/silent-log";
 import { describeWith } from "../needs";
+import { member, taskStatus } from "../samples/specs";
 import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
@@ -32,8 +34,7 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
   const containers = engine.connect();
   const root = mkdtempSync(join(tmpdir(), "covey-copies-"));
   const keeper = new OutputKeeper({ clock: systemClock, log, shelf: openShelf(root) });
-  const source = connectDockerSource(engine.options());
-  const copiers: OutputCopier[] = [];
+  const agents: NodeLogs[] = [];
   let close: () => Promise<void>;
   let remote: CopyKeeper;
 
@@ -58,29 +59,39 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
     };
   });
   afterAll(async () => {
-    for (const copier of copiers) copier.stop();
+    await Promise.all(agents.map((agent) => agent.stop()));
     keeper.stop();
     await close();
     engine.cleanUp();
     rmSync(root, { recursive: true });
   });
 
-  /** The copying part of an agent's process. */
-  function begin(): OutputCopier {
-    const keeperOn = () => remote;
-    const copier = new OutputCopier({ clock: systemClock, log, source, containers, keeperOn });
-    copiers.push(copier);
-    return copier;
+  /** The part of an agent's process that keeps logs. */
+  function begin(): NodeLogs {
+    const agent = new NodeLogs({
+      ...logsWorld(systemClock, new Map()),
+      open: connectGrowingLogs(engine.options()),
+      ended: async () => (await containers.stock([], [])).ended,
+      members: () => [member("n2")],
+      dial: () => remote,
+    });
+    agents.push(agent);
+    agent.start();
+    return agent;
   }
 
-  function job(id: string, script: string): TaskSpec {
+  function job(id: string, script: string, driver = "json-file"): TaskSpec {
     const labels = {
       [taskLabels.outputCopies]: "n2",
       [taskLabels.outputKiB]: "1024",
       [taskLabels.outputRuns]: "50",
     };
     const command = ["sh", "-c", script];
-    return { ...engine.task(id, { framework: "jobs", labels, command }), id: `${id}.r1.0.1` };
+    const container = { logDriver: { name: driver, options: [] } };
+    return {
+      ...engine.task(id, { framework: "jobs", labels, command, container }),
+      id: `${id}.r1.0.1`,
+    };
   }
 
   async function run(task: TaskSpec): Promise<string> {
@@ -102,41 +113,51 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
       (await keeper.find(task.id))?.isComplete ? true : undefined,
     );
 
-  it("is there after the container, whole, though the agent restarted in between", async () => {
-    // The second line is longer than the engine's entries, and the fifo holds the task back.
-    const script = `mkfifo /go; echo begins; head -c 50000 /dev/zero | tr '\\0' x; echo;
+  it.each(["json-file", "local"])(
+    "is there after the container, whole, though the agent restarted in between (%s)",
+    async (driver) => {
+      // The second line is longer than the engine's entries, and the fifo holds the task back.
+      const script = `mkfifo /go; echo begins; head -c 50000 /dev/zero | tr '\\0' x; echo;
       cat /go; i=0; while [ $i -lt 2000 ]; do echo out $i; echo err $i >&2; i=$((i+1)); done; exit 3`;
-    const task = job("whole", script);
-    const containerId = await run(task);
-    const first = begin();
-    first.heard(task, { containerId });
-    await waitFor("the beginning", failFast(30_000), async () =>
-      (await copyOf(task)).includes("xxx\n(the rest"),
-    );
-    first.stop();
-    docker("exec", containerId, "sh", "-c", "echo goes on > /go");
-    begin().heard(task, { containerId });
-    await completed(task);
-    const [stdout, both] = ["2>/dev/null", "2>&1"].map((to) =>
-      shell(`docker logs ${containerId} ${to}`),
-    );
-    await containers.remove(containerId);
-    expect(await copyOf(task, { stream: "stdout" })).toBe(stdout);
-    expect((await copyOf(task)).split("\n").sort()).toEqual(both?.split("\n").sort());
-    expect(await copyOf(task, { stream: "stderr", tail: 1 })).toBe("err 1999\n");
-  });
+      const task = job(`whole-${driver}`, script, driver);
+      const containerId = await run(task);
+      const first = begin();
+      first.heard(recordOf(task, containerId, "TASK_RUNNING"));
+      await waitFor("the beginning", failFast(30_000), async () =>
+        (await copyOf(task)).includes("xxx\n(the rest"),
+      );
+      await first.stop();
+      docker("exec", containerId, "sh", "-c", "echo goes on > /go");
+      const second = begin();
+      second.heard(recordOf(task, containerId, "TASK_RUNNING"));
+      docker("wait", containerId);
+      second.heard(recordOf(task, containerId, "TASK_FAILED"));
+      await completed(task);
+      const [stdout, both] = ["2>/dev/null", "2>&1"].map((to) =>
+        shell(`docker logs ${containerId} ${to}`),
+      );
+      await containers.remove(containerId);
+      expect(await copyOf(task, { stream: "stdout" })).toBe(stdout);
+      expect((await copyOf(task)).split("\n").sort()).toEqual(both?.split("\n").sort());
+      expect(await copyOf(task, { stream: "stderr", tail: 1 })).toBe("err 1999\n");
+    },
+  );
 
   it("that ended while no agent ran is copied by the next one", async () => {
     const task = job("late", "echo last words");
     const containerId = await run(task);
     docker("wait", containerId);
     await containers.retire(containerId);
-    await begin().start();
+    begin();
     await completed(task);
     await containers.remove(containerId);
     expect(await copyOf(task)).toBe("last words\n");
   });
 });
+
+function recordOf(spec: TaskSpec, containerId: string, state: TaskState): TaskRecord {
+  return { spec, status: taskStatus(spec.id, "n1", state, { containerId }) };
+}
 
 function shell(command: string): string {
   return execFileSync("sh", ["-c", command], { encoding: "utf8", maxBuffer: 1e7 });

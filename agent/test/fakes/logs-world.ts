@@ -1,4 +1,5 @@
 import { constants, gunzipSync, gzipSync } from "node:zlib";
+import { outputCopiesOf } from "../../src/model/task/output-copies";
 import type { LogsWorld } from "../../src/node/logs/node-logs";
 import type { Clock } from "../../src/ports/clock";
 import type { Gzip } from "../../src/ports/log-search";
@@ -13,7 +14,8 @@ export const syncGzip: Gzip = {
 };
 
 export function logShelves(clock: Clock): Record<keyof LogsWorld["shelves"], MemoryShelf> {
-  return { week: new MemoryShelf(clock), instances: new MemoryShelf(clock) };
+  const shelf = () => new MemoryShelf(clock);
+  return { week: shelf(), instances: shelf(), jobs: shelf() };
 }
 
 /** A node that knows no other, with these logs by container. */
@@ -25,7 +27,9 @@ export function logsWorld(clock: Clock, logs: ReadonlyMap<string, FakeLog>): Log
     taskId: spec.id,
     owner: undefined,
     endedAtMs: clock.wallMs(),
+    copies: outputCopiesOf(spec),
   });
+  const silent = () => Promise.reject(new Error("no answer"));
   return {
     self: "n1",
     clock,
@@ -37,6 +41,7 @@ export function logsWorld(clock: Clock, logs: ReadonlyMap<string, FakeLog>): Log
     budgetMiB: undefined,
     tasks: () => that(true).map(({ record }) => record),
     ended: () => Promise.resolve(that(false).map(endedOf)),
-    askAboutInstances: () => Promise.reject(new Error("no answer")),
+    askAboutInstances: silent,
+    dial: () => ({ keep: silent, find: silent }),
   };
 }

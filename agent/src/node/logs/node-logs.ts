@@ -3,12 +3,16 @@ import type { EndedContainer } from "../../ports/containers";
 import type { InstanceCalls } from "../../ports/instance-copies";
 import type { Log } from "../../ports/log";
 import type { Gzip, OpenGrowingLog } from "../../ports/log-search";
+import type { CopyKeeper } from "../../ports/output-copies";
 import type { Shelf } from "../../ports/shelf";
 import { Chores } from "../kit/chores";
 import type { Ask, NeighboursWorld } from "../kit/neighbours";
 import { InstanceArchive } from "./instances/instance-archive";
 import { InstanceCopier } from "./instances/instance-copier";
 import { InstanceKeeper } from "./instances/instance-keeper";
+import { OutputCopier } from "./jobs/output-copier";
+import { OutputKeeper } from "./jobs/output-keeper";
+import { OutputNodes } from "./jobs/output-nodes";
 import { LogCollector } from "./log-collector";
 import { roleOf } from "./week/log-files";
 import { LogStore } from "./week/log-store";
@@ -17,7 +21,7 @@ import { NodeSearch } from "./week/node-search";
 export interface LogsWorld extends NeighboursWorld {
   readonly log: Log;
   readonly open: OpenGrowingLog;
-  readonly shelves: Readonly<Record<"week" | "instances", Shelf>>;
+  readonly shelves: Readonly<Record<"week" | "instances" | "jobs", Shelf>>;
   readonly gzip: Gzip;
   readonly budgetMiB: number | undefined;
   /** undefined: the agent does not know its tasks yet. */
@@ -25,6 +29,8 @@ export interface LogsWorld extends NeighboursWorld {
   /** The containers that the engine keeps of ended tasks. */
   readonly ended: () => Promise<readonly EndedContainer[]>;
   readonly askAboutInstances: Ask<InstanceCalls>;
+  /** Another node, as the keeper of jobs' copies. */
+  readonly dial: (node: string) => CopyKeeper;
 }
 
 const everyMs = { tasks: 1000, catchUp: 60_000, week: 600_000, copies: 3_600_000 } as const;
@@ -34,9 +40,12 @@ export class NodeLogs {
   readonly collector: LogCollector;
   readonly search: NodeSearch;
   readonly instances: InstanceArchive;
+  readonly jobs: OutputNodes;
+  readonly jobKeeper: OutputKeeper;
   private readonly store: LogStore;
   private readonly instanceKeeper: InstanceKeeper;
   private readonly instanceCopier: InstanceCopier;
+  private readonly jobCopier: OutputCopier;
   private readonly chores: Chores;
   private hasListedEnded = false;
   private isStopped = false;
@@ -51,6 +60,10 @@ export class NodeLogs {
     this.instances = new InstanceArchive({ ...world, keeper }, world.askAboutInstances);
     const { neighbours } = this.instances;
     this.instanceCopier = new InstanceCopier({ ...world, collector, keeper, neighbours });
+    this.jobKeeper = new OutputKeeper({ ...world, shelf: shelves.jobs });
+    this.jobs = new OutputNodes({ ...world, keeper: this.jobKeeper });
+    const keeperOn = (node: string) => this.jobs.keeperOn(node);
+    this.jobCopier = new OutputCopier({ ...world, collector, keeperOn });
     this.chores = new Chores(world);
   }
 
@@ -71,11 +84,12 @@ export class NodeLogs {
     if (!hasRun || roleOf(spec.id) !== spec.framework) return;
     if (status.containerId !== undefined) this.collector.add(spec.id, status.containerId, isEnded);
     this.instanceCopier.heard(task);
+    this.jobCopier.heard(task);
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
-    this.chores.stop();
+    for (const part of [this.chores, this.jobCopier, this.jobKeeper]) part.stop();
     await Promise.all([this.instanceCopier.stop(), this.collector.stop()]);
   }
 
@@ -92,6 +106,7 @@ export class NodeLogs {
     if (this.hasListedEnded) return;
     for (const one of await this.world.ended()) {
       if (roleOf(one.taskId)) this.collector.add(one.taskId, one.id, true);
+      this.jobCopier.adopt(one);
     }
     this.hasListedEnded = true;
   }

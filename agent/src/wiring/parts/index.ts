@@ -11,7 +11,6 @@ import { type EncryptionPart, encryptionPart } from "./encryption";
 import { historyPart } from "./history";
 import { imageFoldersPart } from "./image-folders";
 import { imagesPart } from "./images";
-import { jobOutputPart } from "./job-output";
 import { type LinksPart, linksPart } from "./links";
 import { type LogsPart, logsPart } from "./logs";
 import { metricsPart } from "./metrics";
@@ -64,7 +63,6 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       images,
       folders,
       volumes,
-      jobOutputPart(context, containers),
       history,
       logs,
       shortagePart(context, containers),

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import type { OutputLine } from "../../../ports/task-output";
-import { fullTime, readTimedFrames, unixTime } from "./timed-frames";
+import { fullTime, readTimedFrames } from "./timed-frames";
 
 function frame(stream: 1 | 2 | 3, entry: string): Buffer {
   const header = Buffer.from([stream, 0, 0, 0, 0, 0, 0, 0]);
@@ -54,9 +54,5 @@ describe("the engine's log with times", () => {
     await expect(read(frame(1, `${time} one\n`), failure)).rejects.toThrow(
       "Docker cannot read the log: Error grabbing logs: unexpected EOF",
     );
-  });
-
-  it("is asked for from a time on, to the nanosecond", () => {
-    expect(unixTime(time)).toBe("1798009598.433107162");
   });
 });

@@ -52,8 +52,3 @@ export function fullTime(text: string): string {
   const second = new Date(Date.parse(text.replace(/\.\d+/, ""))).toISOString().slice(0, 19);
   return `${second}.${fraction.padEnd(9, "0")}Z`;
 }
-
-/** The time for the engine's `since`: seconds since 1970, with nanoseconds. */
-export function unixTime(time: string): string {
-  return `${Date.parse(`${time.slice(0, 19)}Z`) / 1000}.${time.slice(20, 29)}`;
-}

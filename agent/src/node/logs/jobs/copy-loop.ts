@@ -1,17 +1,17 @@
 import { backOffMs } from "../../../model/back-off";
 import { errorMessage } from "../../../model/error-message";
-import { type Clock, sleep } from "../../../ports/clock";
+import { type Clock, sleep, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
-import type { CopyKeeper, CopyPiece, CopyState, OutputSource } from "../../../ports/output-copies";
-import type { OutputLine } from "../../../ports/task-output";
-import { type CopyLine, encodeLines, endAt, gapAt, ofTask } from "../copy-lines";
-import { KnownLines } from "./known-lines";
-import { LineQueue } from "./line-queue";
+import type { LinePlace } from "../../../ports/log-search";
+import type { CopyKeeper, CopyPiece, CopyState } from "../../../ports/output-copies";
+import { encodeLines, endAt, headBytes } from "../copy-lines";
+import type { LogCollector } from "../log-collector";
+import { lackedBy, piecesOf } from "./pieces";
 
 export interface CopyWorld {
   readonly clock: Clock;
   readonly log: Log;
-  readonly source: OutputSource;
+  readonly collector: Pick<LogCollector, "endOf">;
   /** The node that keeps this copy. */
   readonly keeper: Pick<CopyKeeper, "keep">;
 }
@@ -21,19 +21,22 @@ export type CopyOrder = Omit<CopyPiece, "offset" | "data">;
 
 export const pieceBytes = 256 * 1024;
 const pieceEveryMs = 1000;
+/** A timer may fire a little early, and must not cause two rounds in one second. */
+const leastRoundMs = 10;
 const retry = { firstMs: 1000, maxMs: 60_000 };
 const nothing = new Uint8Array();
 
 /**
  * Copies one container's output to one node, beginning where the copy ends. It sends at most
- * `pieceBytes` in `pieceEveryMs`. If a task writes more for long, the loop skips to the last lines
- * whenever it has sent as much as the copy holds.
+ * `pieceBytes` in `pieceEveryMs`. Each round takes no more lines than the copy holds, so the loop
+ * skips to the last ones if a task writes more for long.
  */
 export class CopyLoop {
   private end = 0;
   private failures = 0;
   private isOver = false;
-  private reading = new AbortController();
+  /** Aborts at the task's end, because its node may stop right after it. */
+  private readonly pacing = new AbortController();
 
   constructor(
     private readonly world: CopyWorld,
@@ -42,69 +45,63 @@ export class CopyLoop {
 
   /** Resolves when the copy is complete, when the container is gone, or after `stop`. */
   async run(): Promise<void> {
-    let tail: number | undefined;
     while (!this.isOver) {
       try {
-        tail = await this.copy(tail);
-        if (tail === undefined) return;
+        await this.copy();
+        return;
       } catch (error) {
         await this.pauseAfter(error);
       }
     }
   }
 
+  /** The task has ended, so the rest is sent without pauses. */
+  hurry(): void {
+    this.pacing.abort();
+  }
+
   /** The copy stays as it is. Another loop can continue it. */
   stop(): void {
     this.isOver = true;
-    this.reading.abort();
   }
 
-  /** Returns the number of last lines to skip to. undefined: nothing is left to copy. */
-  private async copy(tail: number | undefined): Promise<number | undefined> {
-    const { container } = this.order;
-    const { isComplete, end, last } = await this.keep(undefined, nothing);
-    if (isComplete) return undefined;
-    this.end = end;
-    const known = new KnownLines(last);
-    const since = known.since === undefined ? undefined : { since: known.since };
-    const start = tail === undefined ? since : { tail };
-    this.reading = new AbortController();
-    try {
-      const stream = await this.world.source.follow(container, start, this.reading.signal);
-      if (!stream) return undefined;
-      const skipped = await this.forward(lacked(stream, known));
-      if (skipped !== undefined) return skipped;
-    } finally {
-      this.reading.abort();
+  private async copy(): Promise<void> {
+    const { collector } = this.world;
+    const { container, keepBytes } = this.order;
+    const state = await this.keep(undefined, nothing);
+    if (state.isComplete) return;
+    this.end = state.end;
+    const bytes = Math.max(keepBytes, pieceBytes);
+    const size = { bytes, lines: Math.ceil(bytes / headBytes), hasHeads: true };
+    for (let place: LinePlace | undefined; !this.isOver;) {
+      const round = this.nextRound();
+      const read = await collector.endOf(container, size, place);
+      if (!read) return;
+      await this.forward(place ? read.data : lackedBy(state.last, read.data));
+      if (read.exit) return this.send(encodeLines([endAt(read.exit.time, read.exit.code)]));
+      place = read.last ?? place;
+      await Promise.all([round, read.grown]);
     }
-    if (this.isOver) return undefined;
-    const ended = await this.world.source.endOf(container);
-    if (!ended) throw new Error("the engine's log ended before the container");
-    await this.send(encodeLines([endAt(ended.time, ended.exitCode)]));
-    return undefined;
   }
 
-  /** Sends lines until there are no more. Returns the number of last lines to skip to instead. */
-  private async forward(stream: AsyncIterable<readonly CopyLine[]>): Promise<number | undefined> {
-    const queue = new LineQueue(pieceBytes);
-    void queue.fill(stream);
-    const { keepBytes } = this.order;
-    let sent = 0;
-    try {
-      for (;;) {
-        const piece = await queue.take();
-        if (!piece) return undefined;
-        await this.send(piece);
-        sent += piece.length;
-        await queue.rest(this.world.clock, pieceEveryMs);
-        if (sent >= keepBytes && queue.isFull) return Math.ceil(keepBytes / queue.lineBytes);
-      }
-    } finally {
-      queue.close();
+  /** Rounds begin at whole seconds, so that all copies of a task share one read. */
+  private nextRound(): Promise<void> {
+    const { clock } = this.world;
+    const { signal } = this.pacing;
+    const ms = untilRoundMs(clock, pieceEveryMs + leastRoundMs, pieceEveryMs);
+    // The engine may learn of the end later than the agent, so only one round follows at once.
+    return sleep(clock, ms, signal.aborted ? undefined : signal);
+  }
+
+  private async forward(data: Buffer): Promise<void> {
+    for (const piece of piecesOf(data, pieceBytes)) {
+      const pauseMs = (pieceEveryMs * piece.length) / pieceBytes;
+      await Promise.all([this.send(piece), sleep(this.world.clock, pauseMs, this.pacing.signal)]);
     }
   }
 
   private async send(data: Uint8Array): Promise<void> {
+    if (this.isOver) throw new Error("the agent stops");
     const { end } = await this.keep(this.end, data);
     if (end !== this.end + data.length) throw new Error("the copy does not end where it did");
     this.end = end;
@@ -124,18 +121,5 @@ export class CopyLoop {
     });
     const ms = backOffMs(retry, this.failures++);
     await sleep(clock, ms);
-  }
-}
-
-async function* lacked(
-  stream: AsyncIterable<readonly OutputLine[]>,
-  known: KnownLines,
-): AsyncGenerator<readonly CopyLine[]> {
-  let isFirst = true;
-  for await (const read of stream) {
-    const lines = known.lacked(read).map(ofTask);
-    const [first] = read;
-    yield isFirst && known.isGap && first ? [gapAt(first.time), ...lines] : lines;
-    isFirst &&= first === undefined;
   }
 }

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
-import { containerOf, copiedTask, OutputBench } from "../../../../test/benches/output-bench";
+import { copiedTask, OutputBench } from "../../../../test/benches/output-bench";
 import { someOf } from "../../../../test/share";
+import { sleep } from "../../../ports/clock";
 import { pieceBytes } from "./copy-loop";
 
 const task = copiedTask("nightly.20260101T020000Z.0.1");
@@ -40,6 +41,76 @@ describe("the output of a task", () => {
     const calls = bench.nodes.n2.received.length;
     await bench.pass(3_600_000);
     expect(bench.nodes.n2.received).toHaveLength(calls);
+    expect(bench.logOf(task).endReads).toBe(1);
+  });
+
+  it.each(["can be watched", "cannot be watched", "fills the disk", "floods the week"])(
+    "is read once a second for both nodes, if its log %s",
+    async (circumstance) => {
+      const log = bench.logOf(task);
+      log.canBeWatched = circumstance !== "cannot be watched";
+      if (circumstance === "fills the disk") bench.shelves.week.fails = new Error("no space left");
+      if (circumstance === "floods the week") Object.assign(log, { isFlood: true, readMs: 9000 });
+      jest.spyOn(bench.nodes.n3, "keep").mockImplementationOnce(async (piece) => {
+        await sleep(bench.clock, 300);
+        return bench.nodes.n3.keep(piece);
+      });
+      bench.hear(task);
+      await bench.pass(500);
+      for (const line of lines(0, 30)) {
+        bench.write(task, line);
+        await bench.pass(1000);
+        for (const node of Object.values(bench.nodes))
+          expect(await node.read(task.id)).toContain(`${line}\n(the rest`);
+      }
+      expect(log.endReads).toBe(2 + 30);
+    },
+  );
+
+  it("is completed when the engine learns of the end after the agent", async () => {
+    bench.write(task, "begins");
+    bench.logOf(task).state = "TASK_FINISHED";
+    bench.hear(task);
+    await bench.pass(1500);
+    bench.write(task, "last words");
+    bench.logOf(task).end("TASK_FINISHED");
+    await bench.pass(500);
+    expect(await bench.nodes.n2.read(task.id)).toBe("begins\nlast words\n");
+    expect(bench.logOf(task).endReads).toBe(3);
+  });
+
+  it("has each line once after the clock was set back", async () => {
+    bench.write(task);
+    bench.hear(task);
+    for (const [at, line] of lines(0, 20).entries()) {
+      if (at === 10) bench.clock.setWallMs(bench.clock.wallMs() - 3_600_000);
+      bench.write(task, line);
+      if (at % 3 === 0) await bench.restart();
+      await bench.pass(1000);
+    }
+    bench.end(task);
+    await bench.pass(0);
+    expect(await bench.nodes.n2.read(task.id)).toBe(text(lines(0, 20)));
+  });
+
+  it.each([
+    ["a burst that the copy can hold", 0, 15_000, false],
+    ["more than the copy holds", 0, 30_000, true],
+    ["lines that the engine has dropped", 5, 10, true],
+  ])("says only where it must that a returning node lacks %s", async (_, dropped, count, isGap) => {
+    bench.write(task, "begins");
+    bench.hear(task);
+    await bench.pass(1000);
+    bench.nodes.n2.state = "away";
+    bench.write(task, ...lines(0, count));
+    await bench.pass(1000);
+    bench.logOf(task).lines.splice(0, dropped);
+    bench.end(task);
+    bench.nodes.n2.state = "there";
+    await bench.pass(5000);
+    const copy = (await bench.nodes.n2.read(task.id)) ?? "";
+    expect(copy.match(/output is missing here/g) ?? []).toHaveLength(Number(isGap));
+    expect(copy.endsWith(text(lines(isGap ? count - 5 : 0, count)))).toBe(true);
   });
 
   it("of other frameworks, and of jobs that keep none, is copied nowhere", async () => {
@@ -71,10 +142,6 @@ describe("the output of a task", () => {
     bench.end(task);
     await bench.pass(0);
     bench.nodes.n3.state = "there";
-    const { keepers, ...more } = { keepers: ["n2", "n3"], keepBytes: 1_048_576, runs: 50 };
-    const endedAtMs = bench.clock.wallMs();
-    const ended = { id: containerOf(task), taskId: task.id, owner: undefined, endedAtMs };
-    bench.ended = [{ ...ended, copies: { keepers, ...more } }];
     await bench.restart();
     await bench.pass(0);
     expect(await bench.nodes.n3.read(task.id)).toBe(text([...lines(0, 5), "last words"]));
@@ -93,7 +160,7 @@ describe("the output of a task", () => {
         world.hear(task);
         for (const one of steps) {
           if (typeof one === "number") world.write(task, ...lines(count, (count += one)));
-          else if (one === "restart") await world.restart().then(() => world.hear(task));
+          else if (one === "restart") await world.restart();
           else if (one === "pause") await world.pass(1500);
           else world.nodes.n2.state = one;
           await world.pass(100);

@@ -1,17 +1,10 @@
-import type { OutputCopies } from "../../../model/task/output-copies";
-import { outputCopiesOf } from "../../../model/task/output-copies";
-import type { TaskSpec, TaskStatus } from "../../../model/task/task";
-import type { Clock } from "../../../ports/clock";
-import type { Containers, EndedContainer } from "../../../ports/containers";
-import type { Log } from "../../../ports/log";
-import type { CopyKeeper, OutputSource } from "../../../ports/output-copies";
-import { CopyLoop } from "./copy-loop";
+import { type OutputCopies, outputCopiesOf } from "../../../model/task/output-copies";
+import { isTerminal, type TaskRecord } from "../../../model/task/task";
+import type { EndedContainer } from "../../../ports/containers";
+import type { CopyKeeper } from "../../../ports/output-copies";
+import { CopyLoop, type CopyWorld } from "./copy-loop";
 
-export interface CopierWorld {
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly source: OutputSource;
-  readonly containers: Pick<Containers, "stock">;
+interface CopierWorld extends Omit<CopyWorld, "keeper"> {
   /** The node of this name, whether it is there or not. */
   keeperOn(node: string): Pick<CopyKeeper, "keep">;
 }
@@ -29,26 +22,17 @@ export class OutputCopier {
 
   constructor(private readonly world: CopierWorld) {}
 
-  /** Finishes the copies of tasks that ended just before this process began. */
-  async start(): Promise<void> {
-    const { containers, clock, log } = this.world;
-    try {
-      const { ended } = await containers.stock([], []);
-      const isRecent = ({ endedAtMs }: EndedContainer): boolean =>
-        clock.wallMs() - endedAtMs < recentMs;
-      for (const { taskId, id, copies } of ended.filter(isRecent))
-        if (copies) this.copy(taskId, id, copies);
-    } catch (error) {
-      log.warn("could not list ended tasks; copies of their output may lack the end", {
-        error: String(error),
-      });
-    }
+  /** Finishes the copies of a task that ended just before this process began. */
+  adopt({ taskId, id, copies, endedAtMs }: EndedContainer): void {
+    if (copies && this.world.clock.wallMs() - endedAtMs < recentMs)
+      this.copy(taskId, id, copies, true);
   }
 
-  /** Something happened to a task of this node. */
-  heard(spec: TaskSpec, { containerId }: Pick<TaskStatus, "containerId">): void {
+  /** A task of this node runs, or has ended. */
+  heard({ spec, status: { containerId, state } }: TaskRecord): void {
     const copies = outputCopiesOf(spec);
-    if (copies && containerId !== undefined) this.copy(spec.id, containerId, copies);
+    if (copies && containerId !== undefined)
+      this.copy(spec.id, containerId, copies, isTerminal(state));
   }
 
   stop(): void {
@@ -56,14 +40,18 @@ export class OutputCopier {
     for (const loop of this.loops.values()) loop.stop();
   }
 
-  private copy(task: string, container: string, { keepers, ...limits }: OutputCopies): void {
+  private copy(task: string, container: string, copies: OutputCopies, isEnded: boolean): void {
+    if (this.isOver) return;
+    const { keepers, ...limits } = copies;
     for (const node of keepers) {
       const name = `${container} ${node}`;
-      if (this.isOver || this.loops.has(name)) continue;
-      const world = { ...this.world, keeper: this.world.keeperOn(node) };
-      const loop = new CopyLoop(world, { task, container, ...limits });
-      this.loops.set(name, loop);
-      void loop.run().finally(() => this.loops.delete(name));
+      const loop = this.loops.getOrInsertComputed(name, () => {
+        const world = { ...this.world, keeper: this.world.keeperOn(node) };
+        const begun = new CopyLoop(world, { task, container, ...limits });
+        void begun.run().finally(() => this.loops.delete(name));
+        return begun;
+      });
+      if (isEnded) loop.hurry();
     }
   }
 }
