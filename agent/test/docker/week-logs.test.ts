@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { waitFor } from "../../../scripts/wait";
-import { weekLines, withEarlier } from "../../src/api/http/week-output";
+import { weekLines, withEarlier } from "../../src/api/http/kept-output";
 import type { TaskRecord, TaskSpec } from "../../src/model/task/task";
 import type { OutputLine } from "../../src/ports/task-output";
 import type { PartContext } from "../../src/wiring/part";

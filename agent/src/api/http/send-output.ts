@@ -1,6 +1,6 @@
 /**
- * Answers with the output of a task: from its container, which one node has, or from a copy that
- * outlived it.
+ * Answers with the output of a task. The first source that exists has it: the container, the copy of
+ * a job's output, or the lines of `kept-output.ts`. The reader is redirected to the first two.
  */
 import { Readable } from "node:stream";
 import type { FastifyReply, FastifyRequest } from "fastify";
@@ -8,7 +8,7 @@ import type * as z from "zod";
 import type { logsSchema } from "../../contract/index";
 import { jobsRole } from "../../model/job";
 import { servicesRole } from "../../model/sharing/role";
-import { instanceNameOf } from "../../model/task/output-copies";
+import { attemptNameOf } from "../../model/task/output-copies";
 import { isTerminal } from "../../model/task/task";
 import type { Control } from "../../ports/control";
 import type { History } from "../../ports/history";
@@ -17,9 +17,9 @@ import type { LogSearch } from "../../ports/log-search";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-output";
 import type { Guard } from "./guard";
+import { longestKept, weekLines, withEarlier } from "./kept-output";
 import { clip, ProblemError, refuse } from "./problems";
 import { asked, otherPlace } from "./task-place";
-import { weekLines, weekOf, withEarlier } from "./week-output";
 
 /** The parts of the agent that routes to tasks need. */
 export interface TaskWorld {
@@ -53,23 +53,32 @@ const keepAliveMs = 30_000;
 export async function sendOutput(
   world: TaskWorld,
   exchange: Exchange,
+  output: AskedOutput,
+): Promise<unknown> {
+  const { request, reply } = exchange;
+  const { id, query } = output;
+  if (query.copy === world.control().agent.status().node) return sendCopy(world, exchange, output);
+  const open = (signal: AbortSignal) => asked(() => openLog(world, output, signal));
+  if ((await mayBeRead(world, request, id)) && (await stream(world, exchange, open))) return reply;
+  let next: string | undefined;
+  try {
+    next = await nextPlace(world, output);
+  } catch (refusal) {
+    const lines = await keptLines(world, request, { id, query: outputQuery(query) }, refusal);
+    await stream(world, exchange, () =>
+      Promise.resolve(textOf(lines, query.timestamps === "true")),
+    );
+    return reply;
+  }
+  return next === undefined ? sendCopy(world, exchange, output) : reply.redirect(next, 307);
+}
+
+/** Sends this node's copy of a job's output. */
+async function sendCopy(
+  world: TaskWorld,
+  exchange: Exchange,
   { id, query }: AskedOutput,
 ): Promise<unknown> {
-  const { control } = world;
-  if (query.copy !== control().agent.status().node) {
-    const isHere = await mayBeRead(world, exchange.request, id);
-    const open = (signal: AbortSignal) => asked(() => openLog(world, { id, query }, signal));
-    if (isHere && (await stream(world, exchange, open))) return exchange.reply;
-    const next = await nextPlace(world, { id, query }).catch((error: unknown) =>
-      keptLines(world, exchange.request, { id, query: outputQuery(query) }, error),
-    );
-    if (typeof next === "string") return exchange.reply.redirect(next, 307);
-    if (next) {
-      const text = textOf(next, query.timestamps === "true");
-      await stream(world, exchange, () => Promise.resolve(text));
-      return exchange.reply;
-    }
-  }
   const access = world.guard.accessOf(exchange.request.raw);
   access.demand("read", jobsRole, `look into task '${id}'`, id);
   if (await stream(world, exchange, () => world.archive.read(id, outputQuery(query))))
@@ -106,25 +115,19 @@ function isOutOfReach(refusal: unknown): boolean {
 }
 
 /**
- * For a task whose container is out of reach: the week that its node keeps, or the copy of its last
- * lines. Throws `refusal` if that has another reason, or if nothing is kept.
+ * For a task whose container is out of reach. Throws `refusal` if that has another reason, or if
+ * nothing is kept.
  */
 export async function keptLines(
-  { instances, logSearch, guard }: TaskWorld,
+  world: TaskWorld,
   request: FastifyRequest,
   { id, query }: { readonly id: string; readonly query: OutputQuery },
   refusal: unknown,
 ): Promise<Lines> {
-  if (!isOutOfReach(refusal)) throw refusal;
-  const [copy, week] = await Promise.all([instances.lines(id, query), weekOf(logSearch, id)]);
-  // The budget may have left less of the week than the copy has.
-  const isWeekLonger = week && week.first <= (copy?.[0]?.time ?? week.first);
-  const lines = isWeekLonger
-    ? weekLines(logSearch, { task: id, node: week.node }, query)
-    : copy && [copy];
+  const lines = isOutOfReach(refusal) && (await longestKept(world, id, query));
   if (!lines) throw refusal;
-  const role = copy || instanceNameOf(id) ? servicesRole : jobsRole;
-  guard.accessOf(request.raw).demand("read", role, `look into task '${id}'`, id);
+  const role = attemptNameOf(id) ? jobsRole : servicesRole;
+  world.guard.accessOf(request.raw).demand("read", role, `look into task '${id}'`, id);
   return lines;
 }
 

@@ -1,6 +1,7 @@
-/** A task's output from the week that its node keeps, in the form of its container's. */
+/** A task's output from its node's week or from an instance's copy, in the form of its container's. */
 import { pagesOf } from "../../contract/log-pages";
 import { attemptNameOf, instanceNameOf } from "../../model/task/output-copies";
+import type { InstanceCopies } from "../../ports/instance-copies";
 import type { KeptLine, LogPage, LogQuestion, LogSearch } from "../../ports/log-search";
 import { outputTimeOf } from "../../ports/output-copies";
 import { fullLogNotice, type OutputLine, type OutputQuery } from "../../ports/task-output";
@@ -11,8 +12,19 @@ type Lines = readonly OutputLine[];
 const answerMs = 2000;
 const limit = 5000;
 
+/** The week, unless its node is silent or its budget has left less than the copy has. */
+export async function longestKept(
+  { instances, logSearch }: { readonly instances: InstanceCopies; readonly logSearch: LogSearch },
+  task: string,
+  query: OutputQuery,
+): Promise<AsyncIterable<Lines> | Iterable<Lines> | undefined> {
+  const [copy, week] = await Promise.all([instances.lines(task, query), weekOf(logSearch, task)]);
+  const isWeekLonger = week && week.first <= (copy?.[0]?.time ?? week.first);
+  return isWeekLonger ? weekLines(logSearch, { task, node: week.node }, query) : copy && [copy];
+}
+
 /** The node that keeps the task's lines, and the first one's time. undefined: none that answers does. */
-export async function weekOf(
+async function weekOf(
   search: LogSearch,
   task: string,
 ): Promise<{ readonly node: string; readonly first: string } | undefined> {
