@@ -241,7 +241,10 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "compose-behaves",
   },
-  { sources: agent("node/history/ node/logs/ adapters/docker/tasks/"), tests: "yesterday" },
+  {
+    sources: agent("node/history/ node/kit/ node/logs/ adapters/docker/tasks/"),
+    tests: "yesterday",
+  },
   { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
   { sources: ["docs/start/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },
   {
