@@ -339,7 +339,7 @@ const layers = {
   constructs: {
     "engine-choice.ts": { may: [], npm: ["cdktf", "cdktn"], node: true },
     "engine.ts": { may: ["engine-choice.ts"], npm: ["cdktf", "cdktn", "constructs"] },
-    generated: { may: ["engine.ts"], npm: ["constructs"] },
+    generated: { may: ["engine.ts"], npm: ["constructs"], node: true },
     "provider-files.ts": { may: [], node: true },
     "lock-file.ts": { may: ["provider-files.ts"], node: true },
     "terraform-settings.ts": { may: ["provider-files.ts"], node: true },
@@ -358,7 +358,7 @@ const layers = {
     "uses.ts": { may: ["*"], node: true },
     "scope-name.ts": { may: ["*", "engine.ts"], node: true },
     "project-files.ts": { may: [], node: true },
-    "local-state.ts": { may: ["engine.ts"], node: true },
+    "local-state.ts": { may: ["engine.ts", "generated"], node: true },
     members: { may: ["*"], node: true },
     clouds: { may: ["*", "engine.ts", "generated", "project-files.ts"], node: true },
     // A system imports only what users can: the kit, and the engine's package.

@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { errorMessage } from "../agent/src/model/error-message";
 import { providerSource, providerVersion, repository } from "./paths";
 import { projectEnvironment } from "./project-environment";
@@ -46,9 +46,17 @@ async function generateConstructs(target: string): Promise<void> {
       cpSync(join(made, folder, "index.ts"), join(target, folder, "index.ts"));
       adapt(join(target, folder, "index.ts"));
     }
+    copyFromAgent("agent/src/lib/files/terraform-state.ts", target);
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
+}
+
+/** The package of the constructs has no module of the agent, so it cannot import one. */
+function copyFromAgent(source: string, target: string): void {
+  const origin = `// Copied from ${source} by scripts/generate-constructs.ts; \`npm run generate\` makes it anew.\n`;
+  const text = readFileSync(join(repository, source), "utf8");
+  writeFileSync(join(target, basename(source)), origin + text);
 }
 
 function foldersOf(made: string): string[] {

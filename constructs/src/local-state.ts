@@ -1,7 +1,7 @@
 /** Reads which resources a stack's local state has, while the stack is synthesized. */
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { Annotations, TerraformBackend, type TerraformStack } from "./engine";
+import { type Backend, findState, textOf } from "./generated/terraform-state";
 
 export interface StoredResource {
   readonly address: string;
@@ -11,11 +11,6 @@ export interface StoredResource {
   readonly image: string | undefined;
   /** The next deploy creates it again. */
   readonly isTainted: boolean;
-}
-
-interface LocalBackend {
-  readonly path?: string;
-  readonly workspace_dir?: string;
 }
 
 interface State {
@@ -52,7 +47,8 @@ export function warnOfCutOffState(stack: TerraformStack): void {
   const file = stateFileOf(stack);
   if (file === undefined) return;
   try {
-    JSON.parse(textOf(file) || "{}");
+    const text = textOf(file)?.trim();
+    if (text) JSON.parse(text);
   } catch {
     Annotations.of(stack).addWarning(
       `Terraform's state is lost: ${file} is cut off. To bring it back, run 'covey recover-state --stack ${stack.node.id}'`,
@@ -63,32 +59,20 @@ export function warnOfCutOffState(stack: TerraformStack): void {
 function stateFileOf(stack: TerraformStack): string | undefined {
   const backend = stack.node.findAll().find((one) => TerraformBackend.isBackend(one));
   const { terraform } = (backend?.toTerraform() ?? {}) as {
-    readonly terraform?: { readonly backend?: { readonly local?: LocalBackend } };
+    readonly terraform?: { readonly backend?: { readonly local?: Backend["config"] } };
   };
   const local = terraform?.backend?.local;
   if (!local) return undefined;
   const { outdir = "cdktf.out" } = stack.node.root as { readonly outdir?: string };
-  const folder = join(outdir, "stacks", stack.node.id);
-  const workspace = process.env["TF_WORKSPACE"] ?? textOf(join(folder, ".terraform/environment"));
-  const { path = "terraform.tfstate", workspace_dir: others = "terraform.tfstate.d" } = local;
-  return ["", "default"].includes(workspace)
-    ? resolve(folder, path)
-    : resolve(folder, others, workspace, "terraform.tfstate");
+  const root = resolve(outdir, "stacks", stack.node.id);
+  return findState(root, { env: process.env, backend: { config: local } }).file;
 }
 
 function resourcesIn(file: string): NonNullable<State["resources"]> {
   try {
-    return (JSON.parse(textOf(file)) as State).resources ?? [];
+    return (JSON.parse(textOf(file) ?? "") as State).resources ?? [];
   } catch {
     // `warnOfCutOffState` reports it.
     return [];
-  }
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, "utf8").trim();
-  } catch {
-    return "";
   }
 }

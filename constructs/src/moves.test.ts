@@ -20,6 +20,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   delete process.env["TF_WORKSPACE"];
+  delete process.env["TF_DATA_DIR"];
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -122,10 +123,20 @@ test("an existing cluster's services follow it", () => {
   expect(placesOf(before, after.moved)).toEqual(placesOf(after));
 });
 
-test("the state of the chosen workspace counts", () => {
-  deploy(shopAt("shop"), join(folder, "out/stacks/prod/terraform.tfstate.d/eu/terraform.tfstate"));
+test.each<[string, Record<string, string>, string | undefined]>([
+  ["TF_WORKSPACE", { TF_WORKSPACE: "eu" }, undefined],
+  ["the selection", {}, ".terraform"],
+  ["the selection beside an empty TF_WORKSPACE", { TF_WORKSPACE: "" }, ".terraform"],
+  ["the selection in TF_DATA_DIR", { TF_DATA_DIR: "../../../data" }, "../../../data"],
+])("the state of the workspace counts that %s names", (_by, env, data) => {
+  const root = join(folder, "out/stacks/prod");
+  deploy(shopAt("shop"), join(root, "terraform.tfstate.d/eu/terraform.tfstate"));
   expect(synth(shopAt("site/shop")).moved).toBeUndefined();
-  process.env["TF_WORKSPACE"] = "eu";
+  Object.assign(process.env, env);
+  if (data !== undefined) {
+    mkdirSync(join(root, data), { recursive: true });
+    writeFileSync(join(root, data, "environment"), "eu");
+  }
   expect(synth(shopAt("site/shop")).moved).not.toBeUndefined();
 });
 

@@ -67,7 +67,7 @@ const warnedClusters = new Set<string>();
 const attachedNodes = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
-const statePlace = findState(process.cwd(), setting);
+const statePlace = findState(process.cwd(), { env: process.env });
 const storedState = new StoredState(statePlace, setting("TERRAFORM_BINARY_NAME"));
 const lostState = new LostState(statePlace, storedState);
 const addressOf: StoredState["addressOf"] = (type, id) => storedState.addressOf(type, id);

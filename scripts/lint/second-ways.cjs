@@ -80,6 +80,22 @@ module.exports = {
       "balancerVariables.settings in env",
     ],
   },
+  "terraform-state": {
+    message:
+      "Get Terraform's backend and workspace from findState of agent/src/lib/files/terraform-state.ts.",
+    files: product,
+    ignores: [unitTests, "agent/src/lib/files/terraform-state.ts"],
+    selectors: [
+      ":matches(Literal[value=/^TF_(DATA_DIR|WORKSPACE)$/], Identifier[name=/^TF_(DATA_DIR|WORKSPACE)$/])",
+      textWith("\\.terraform.(environment|terraform\\.tfstate)"),
+    ],
+    examples: [
+      'env["TF_WORKSPACE"]',
+      "env.TF_DATA_DIR",
+      'join(root, ".terraform/environment")',
+      "read(`${root}/.terraform/terraform.tfstate`)",
+    ],
+  },
   "back-off": {
     message: "Count the attempts, and get the delay from backOffMs of agent/src/model/back-off.ts.",
     files: product,

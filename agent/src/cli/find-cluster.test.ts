@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { CommandLine } from "../../test/benches/command-line";
 import { recoveryText } from "../contract/index";
 
@@ -252,5 +253,56 @@ describe("a lost state", () => {
     line.files = { ...remote, ...left };
     line.pulled = { [root]: line.state("demo") };
     expect(await line.run("status")).toMatchObject({ code: 0, error: "" });
+  });
+
+  describe.each([
+    ["unset", undefined],
+    ["empty", ""],
+    ["relative", "../data"],
+    ["absolute", "/cache/terraform"],
+  ])("with TF_DATA_DIR %s", (_how, dataDir) => {
+    describe.each([
+      ["a CDKTF stack", "shop", root, "cdk.tf.json"],
+      ["plain Terraform", undefined, project, "main.tf"],
+    ])("in %s", (_what, stack, runsIn, configuration) => {
+      const data = resolve(runsIn, dataDir?.length ? dataDir : ".terraform");
+      const local = stack === undefined ? `${project}/terraform.tfstate` : state;
+      const deployed = (workspace: string): Record<string, string> => ({
+        ...(stack !== undefined && { [`${project}/cdktf.json`]: "{}" }),
+        [`${runsIn}/${configuration}`]: "",
+        [recovery]: recoveryText("demo", "covey1j.x", { state: { stack, workspace } }),
+      });
+      const moved = {
+        ...deployed("default"),
+        ...{ [local]: "", [`${local}.backup`]: work },
+        [`${data}/terraform.tfstate`]: '{"backend":{"type":"s3"}}',
+      };
+      const isSuspected = async (): Promise<boolean> =>
+        (await line.run("status")).error.includes("Terraform's state is lost");
+
+      beforeEach(() => {
+        line.env = dataDir === undefined ? {} : { TF_DATA_DIR: dataDir };
+      });
+
+      test("is judged by the remote backend, and not by the file that the move has left", async () => {
+        line.files = moved;
+        line.pulled = { [runsIn]: line.state("demo") };
+        expect(await line.run("status")).toMatchObject({ code: 0, error: "" });
+        line.pulled = { [runsIn]: "" };
+        expect(await isSuspected()).toBe(true);
+      });
+
+      test.each([
+        ["default", undefined, false],
+        ["prod", undefined, true],
+        ["prod", "", true],
+        ["prod", "default", false],
+        ["default", "prod", true],
+      ])("is judged in the selected workspace %s, or TF_WORKSPACE %p", async (chosen, set, is) => {
+        line.files = { ...deployed("prod"), [`${data}/environment`]: `${chosen}\n` };
+        if (set !== undefined) line.env = { ...line.env, TF_WORKSPACE: set };
+        expect(await isSuspected()).toBe(is);
+      });
+    });
   });
 });

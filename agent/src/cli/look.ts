@@ -1,4 +1,5 @@
 import { dirname } from "node:path";
+import { findState, type StatePlace } from "../lib/files/index";
 import type { Terminal } from "./terminal";
 
 /**
@@ -8,7 +9,7 @@ import type { Terminal } from "./terminal";
 export class Look {
   readonly failures: string[] = [];
 
-  constructor(private readonly terminal: Pick<Terminal, "readFile" | "listFolder">) {}
+  constructor(private readonly terminal: Pick<Terminal, "env" | "readFile" | "listFolder">) {}
 
   /** Names of the entries in a folder; empty if there is no folder. */
   names(folder: string): readonly string[] {
@@ -19,13 +20,19 @@ export class Look {
     return this.attempt(file, () => this.terminal.readFile(file));
   }
 
+  /** @param root the folder in which Terraform runs */
+  state(root: string): StatePlace {
+    return findState(root, { env: this.terminal.env, read: (file) => this.text(file) });
+  }
+
   private attempt<T>(path: string, read: () => T): T | undefined {
     try {
       return read();
     } catch (error) {
       const { code } = error as { readonly code?: string };
-      if (code === "EACCES" || code === "EPERM")
-        this.failures.push(`${path}, which this user may not read`);
+      const failure = `${path}, which this user may not read`;
+      if ((code === "EACCES" || code === "EPERM") && !this.failures.includes(failure))
+        this.failures.push(failure);
       return undefined;
     }
   }

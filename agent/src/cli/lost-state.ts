@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { noteIn, recoverStateCommand } from "../contract/state-recovery";
 import type { ClusterPlace } from "./cluster-place";
 import { type Look, parseObject, upwards } from "./look";
-import { clustersIn, isRemote, projectFile, stacksFolder } from "./project-clusters";
+import { clustersIn, projectFile, stacksFolder } from "./project-clusters";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
 
@@ -15,8 +15,6 @@ interface Loss {
   readonly sign: string;
 }
 
-type Place = Pick<Terminal, "folder" | "env">;
-
 const stateOrBackup = /^(terraform\.(?:(.+)\.)?tfstate)(?:\.backup)?$/;
 const recoveryFile = /^terraform\.(.+)\.tfstate\.recovery$/;
 
@@ -24,13 +22,17 @@ const recoveryFile = /^terraform\.(.+)\.tfstate\.recovery$/;
  * One sentence for each lost state of the project, with the command that mends it.
  * @param found the clusters in the project's states; undefined: nobody has looked for them
  */
-export function lostStates(place: Place, look: Look, found?: readonly ClusterPlace[]): string[] {
+export function lostStates(
+  place: Pick<Terminal, "folder">,
+  look: Look,
+  found?: readonly ClusterPlace[],
+): string[] {
   const folder = upwards(place.folder).find((one) =>
     look.names(one).some((name) => projectFile.test(name) || recoveryFile.test(name)),
   );
   if (folder === undefined) return [];
   const damaged = damagedStates(folder, look, found ?? []);
-  const lacking = found ? lackingClusters({ folder, env: place.env }, look, found) : [];
+  const lacking = found ? lackingClusters(folder, look, found) : [];
   const isTold = ({ stack }: Loss): boolean =>
     damaged.some((one) => one.stack === (stack ?? one.stack));
   // A state that cannot be read may be whole.
@@ -52,7 +54,8 @@ function damagedStates(folder: string, look: Look, found: readonly ClusterPlace[
   for (const { source } of found) stacks.delete(source);
   return [...stacks].flatMap(([file, stack]) => {
     // A move to a remote backend leaves an empty file behind.
-    const sign = isRemote(rootOf(folder, stack), look) ? undefined : damageOf(file, look);
+    const isRemote = look.state(rootOf(folder, stack)).file === undefined;
+    const sign = isRemote ? undefined : damageOf(file, look);
     return sign === undefined ? [] : { stack, sign };
   });
 }
@@ -70,11 +73,7 @@ function damageOf(file: string, look: Look): string | undefined {
 }
 
 /** Clusters that have a recovery file, and are in no state. */
-function lackingClusters(
-  { folder, env }: Place,
-  look: Look,
-  found: readonly ClusterPlace[],
-): Loss[] {
+function lackingClusters(folder: string, look: Look, found: readonly ClusterPlace[]): Loss[] {
   const names = look.names(folder);
   const states = (): string[] =>
     names
@@ -89,16 +88,11 @@ function lackingClusters(
       return [];
     const { state } = noteIn(look.text(join(folder, name)) ?? "");
     const stack = state?.stack;
-    const chosen = env["TF_WORKSPACE"] ?? workspaceOf(rootOf(folder, stack), look);
-    if (state && state.workspace !== chosen) return [];
+    if (state && state.workspace !== look.state(rootOf(folder, stack)).workspace) return [];
     return { stack, sign: `it lacks cluster '${cluster}', which has the file ${name}` };
   });
 }
 
 function rootOf(folder: string, stack: string | undefined): string {
   return stack === undefined ? folder : join(folder, stacksFolder, stack);
-}
-
-function workspaceOf(root: string, look: Look): string {
-  return look.text(join(root, ".terraform/environment"))?.trim() ?? "default";
 }

@@ -54,7 +54,7 @@ function localClusters(folder: string, look: Look): ClusterPlace[] {
 function remoteClusters(folder: string, terminal: Terminal, look: Look): ClusterPlace[] {
   const stacks = join(folder, stacksFolder);
   return [folder, ...look.names(stacks).map((stack) => join(stacks, stack))]
-    .filter((root) => isRemote(root, look))
+    .filter((root) => isRoot(root, look) && look.state(root).file === undefined)
     .flatMap((root) => {
       try {
         return clustersIn(pullState(root, terminal), root);
@@ -65,14 +65,9 @@ function remoteClusters(folder: string, terminal: Terminal, look: Look): Cluster
     });
 }
 
-/**
- * The file names the backend that `terraform init` set up. It does not exist for a local backend
- * without configuration.
- */
-export function isRemote(root: string, look: Look): boolean {
-  const text = look.text(join(root, ".terraform/terraform.tfstate"));
-  const { backend } = (parseObject(text) ?? {}) as { backend?: { readonly type?: string } };
-  return backend?.type !== undefined && backend.type !== "local";
+/** Whether Terraform runs there. With an absolute TF_DATA_DIR, every folder seems to have the backend. */
+function isRoot(folder: string, look: Look): boolean {
+  return look.names(folder).some((name) => /^\.terraform$|\.(tf|tofu)(\.json)?$/.test(name));
 }
 
 function pullState(root: string, { env, outputOf }: Terminal): string {

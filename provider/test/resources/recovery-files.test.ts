@@ -24,7 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(folder, { recursive: true }));
 
-const files = (below = "") => new RecoveryFiles(findState(join(folder, below), () => undefined));
+const files = (below = "") => new RecoveryFiles(findState(join(folder, below), { env: {} }));
 const text = (file = name): string => fs.readFileSync(join(folder, file), "utf8");
 const modeOf = (file: string): number => fs.statSync(join(folder, file)).mode & 0o777;
 function put(file: string, content: string): void {

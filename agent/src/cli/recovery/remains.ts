@@ -27,7 +27,7 @@ interface Stored {
 }
 
 export function placeOf({ root }: Project, { env }: Pick<Terminal, "env">): StatePlace {
-  return findState(root, (name) => (env[name] === "" ? undefined : env[name]));
+  return findState(root, { env });
 }
 
 /**

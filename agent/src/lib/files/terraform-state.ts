@@ -1,13 +1,26 @@
-/** Finds Terraform's state, for the provider and for the command line. */
-import { existsSync, readFileSync } from "node:fs";
+/**
+ * Finds Terraform's state, for the provider, the command line and the constructs. The constructs get a
+ * generated copy of this file, so it imports only from Node.js.
+ */
+import { readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
-/** Terraform does not tell a provider where the state is, but `terraform init` leaves a note. */
-interface InitNote {
-  readonly backend?: {
-    readonly type?: string;
-    readonly config?: { readonly path?: string | null; readonly workspace_dir?: string | null };
-  };
+export interface Backend {
+  /** Default: "local". */
+  readonly type?: string;
+  readonly config?: { readonly path?: string | null; readonly workspace_dir?: string | null };
+}
+
+/** undefined: the file is missing or cannot be read. */
+type Read = (file: string) => string | undefined;
+
+interface Sources {
+  /** The environment in which Terraform runs. */
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Default: from this machine's disk. */
+  readonly read?: Read;
+  /** The backend that a program declares. Default: the one that `terraform init` has set up. */
+  readonly backend?: Backend;
 }
 
 export interface StatePlace {
@@ -23,24 +36,29 @@ export interface StatePlace {
 }
 
 /** @param root the folder in which Terraform runs */
-export function findState(root: string, setting: (name: string) => string | undefined): StatePlace {
-  const data = resolve(root, setting("TF_DATA_DIR") ?? ".terraform");
-  const { type = "local", config } = backendIn(data);
-  const chosen = setting("TF_WORKSPACE") ?? textOf(join(data, "environment")) ?? "default";
-  const project = projectAbove(root);
+export function findState(root: string, { env, read = textOf, backend }: Sources): StatePlace {
+  const data = resolve(root, firstSet(env["TF_DATA_DIR"]) ?? ".terraform");
+  const { type = "local", config } = backend ?? backendIn(data, read);
+  const workspace = firstSet(env["TF_WORKSPACE"], read(join(data, "environment"))) ?? "default";
+  const project = projectAbove(root, read);
   const isStack = project !== undefined && basename(dirname(root)) === "stacks";
-  const name = { stack: isStack ? basename(root) : undefined, workspace: chosen.trim() };
+  const name = { stack: isStack ? basename(root) : undefined, workspace };
   if (type !== "local")
     return { ...name, folder: project ?? root, file: undefined, backend: config };
-  const file = resolve(root, localPath(name.workspace, config));
+  const file = resolve(root, localPath(workspace, config));
   return { ...name, folder: dirname(file), file };
 }
 
-type Backend = NonNullable<InitNote["backend"]>;
+/** To Terraform, an empty setting is none. */
+function firstSet(...settings: readonly (string | undefined)[]): string | undefined {
+  return settings.map((one) => one?.trim()).find(Boolean);
+}
 
-function backendIn(data: string): Backend {
+/** Terraform does not tell a provider where the state is, but `terraform init` leaves a note. */
+function backendIn(data: string, read: Read): Backend {
   try {
-    return (JSON.parse(textOf(join(data, "terraform.tfstate")) ?? "") as InitNote).backend ?? {};
+    const note = JSON.parse(read(join(data, "terraform.tfstate")) ?? "") as { backend?: Backend };
+    return note.backend ?? {};
   } catch {
     return {};
   }
@@ -52,9 +70,9 @@ function localPath(workspace: string, config: Backend["config"]): string {
     : join(config?.workspace_dir ?? "terraform.tfstate.d", workspace, "terraform.tfstate");
 }
 
-function projectAbove(folder: string): string | undefined {
-  if (existsSync(join(folder, "cdktf.json"))) return folder;
-  return dirname(folder) === folder ? undefined : projectAbove(dirname(folder));
+function projectAbove(folder: string, read: Read): string | undefined {
+  if (read(join(folder, "cdktf.json")) !== undefined) return folder;
+  return dirname(folder) === folder ? undefined : projectAbove(dirname(folder), read);
 }
 
 export function textOf(file: string): string | undefined {
