@@ -6,14 +6,7 @@ import { realpathSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 // First, because the modules loaded after it must not print into the handshake.
-import {
-  attributes,
-  types,
-  isUnknown,
-  type Resource,
-  serveProvider,
-  withProviderData,
-} from "./plugin";
+import { attributes, types, isUnknown, serveProvider, withProviderData } from "./plugin";
 import {
   recoveringVariable,
   recoveryVariable,
@@ -24,37 +17,20 @@ import { findState } from "@covey/agent/files";
 import { consulSupply, fileDigest, Machines, ProgramHashes, runtimesIn } from "./connection";
 import type { Runtimes } from "./connection";
 import {
-  clusterResource,
+  Contacts,
   defaultNodeTiming,
   engineAddress,
-  imageResource,
-  jobResource,
-  loadBalancerResource,
-  nodeResource,
-  notifyResource,
-  roleResource,
-  frameworkResource,
-  serviceResource,
-  survivalResource,
-  fenceResource,
-  volumeResource,
-  backupResource,
-  Contacts,
+  guardedResources,
   JobWaits,
-  LostState,
-  reachAgentsBy,
-  useOwnKey,
-  recovering,
-  RecoveryFiles,
-  Owners,
   PlanRecord,
+  reachAgentsBy,
+  RecoveryFiles,
   SshRoutes,
   stackAt,
   StoredState,
   throughEngine,
+  useOwnKey,
   VoterTurns,
-  withPlanChecks,
-  withSurvivalWarning,
 } from "./resources";
 import type { AgentBundle, ProviderData } from "./resources";
 
@@ -69,10 +45,6 @@ const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
 const statePlace = findState(process.cwd(), { env: process.env });
 const storedState = new StoredState(statePlace, setting("TERRAFORM_BINARY_NAME"));
-const lostState = new LostState(statePlace, storedState);
-const addressOf: StoredState["addressOf"] = (type, id) => storedState.addressOf(type, id);
-const isRecovering = recovery !== null || setting(recoveringVariable) !== undefined;
-const owners = new Owners(stackAt(statePlace, hostname()), addressOf, isRecovering);
 const routes = new SshRoutes({
   connections: machines.connections,
   env: process.env,
@@ -123,33 +95,15 @@ export const provider = withProviderData<ProviderData>().provider({
     data.recoveryFiles?.protectState(context);
     return data;
   },
-  resources: [
-    clusterResource,
-    nodeResource,
-    serviceResource,
-    volumeResource,
-    backupResource,
-    jobResource,
-    imageResource,
-    loadBalancerResource,
-    roleResource,
-    notifyResource,
-    survivalResource,
-    fenceResource,
-    frameworkResource,
-  ].map((resource) => {
-    // An owner's name explains a taken name better than the guess of a lost state, so it comes first.
-    const owned = owners.watching(guarded(resource));
-    const served = recovery ? recovering(owned, recovery) : owned;
-    return resource === nodeResource ? routes.watching(served) : served;
+  resources: guardedResources({
+    stack: stackAt(statePlace, hostname()),
+    place: statePlace,
+    stored: storedState,
+    routes,
+    isRecovering: recovery !== null || setting(recoveringVariable) !== undefined,
+    recovery,
   }),
 });
-
-/** A recovery plans only to see the program, and its state is incomplete. */
-function guarded(resource: Resource<ProviderData>): Resource<ProviderData> {
-  if (isRecovering) return resource;
-  return lostState.watching(withPlanChecks(withSurvivalWarning(resource), addressOf));
-}
 
 function dataOf(accessKey: string | undefined): ProviderData {
   return {

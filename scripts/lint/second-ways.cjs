@@ -96,6 +96,14 @@ module.exports = {
       "read(`${root}/.terraform/terraform.tfstate`)",
     ],
   },
+  guard: {
+    message:
+      "Write a Guard (provider/src/resources/guard.ts), and add it to the list in guarded-resources.ts there.",
+    files: ["provider/src/{main.ts,resources/**/*.ts}"],
+    ignores: [unitTests, "provider/src/resources/guard.ts"],
+    selectors: ["Property[key.name=definition]", "MemberExpression[property.name=definition]"],
+    examples: ["const { definition } = resource", "wrap(resource.definition)"],
+  },
   "back-off": {
     message: "Count the attempts, and get the delay from backOffMs of agent/src/model/back-off.ts.",
     files: product,

@@ -8,7 +8,6 @@ export type { Dial } from "./sender";
 export { ChannelStream, tailOf } from "./ssh/channel-stream";
 export { fromHome } from "./ssh/home-path";
 export { hostOfNode, hostsInState, machinesInState, serverOf, withSettings } from "./ssh/hosts";
-export type { NodeAttributes } from "./ssh/hosts";
 export { Sessions } from "./ssh/sessions";
 export type { Session } from "./ssh/sessions";
 export { SshConnections } from "./ssh/ssh-connection";

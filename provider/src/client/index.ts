@@ -30,11 +30,4 @@ export {
   Tunnels,
   withSettings,
 } from "@covey/agent/client";
-export type {
-  Dial,
-  NodeAttributes,
-  RouteChoice,
-  Session,
-  SshConnection,
-  SshLink,
-} from "@covey/agent/client";
+export type { Dial, RouteChoice, Session, SshConnection, SshLink } from "@covey/agent/client";

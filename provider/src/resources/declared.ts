@@ -32,7 +32,11 @@ export interface Declared<View> {
   readonly noun: string;
   /** How users remove it by hand; completes "remove it with". */
   readonly undo: (name: string) => string;
-  readonly find: (client: CoveyClient, name: string) => Promise<View | undefined>;
+  readonly find: (
+    client: CoveyClient,
+    name: string,
+    call?: CallOptions,
+  ) => Promise<View | undefined>;
   /** Default: a refresh asks for each thing. */
   readonly listed?: Listed<View>;
   readonly remove: (client: CoveyClient, name: string) => Promise<void>;

@@ -4,10 +4,11 @@
  */
 import type { SshHost, StateRecovery } from "@covey/agent/contract";
 import { hostOfNode, Route, routeChoice, Tunnels, withSettings } from "../client";
-import type { NodeAttributes, RouteChoice, SshConnections } from "../client";
+import type { RouteChoice, SshConnections } from "../client";
 import { reasonOf } from "../connection";
-import { PluginError, type Resource } from "../plugin";
-import type { ProviderData } from "./provider-data";
+import { PluginError } from "../plugin";
+import type { Guard, NodeOperations } from "./guard";
+import type { NodeModel } from "./node/schema/schema";
 import type { WantedCluster } from "./way-to-agents";
 
 interface Sources {
@@ -18,7 +19,7 @@ interface Sources {
   readonly recovery: StateRecovery | null;
 }
 
-export class SshRoutes {
+export class SshRoutes implements Guard {
   readonly #routes = new Map<string, Route>();
   /** Hosts of the nodes that this process works on, by `CLUSTER/ADDRESS`. The state lags behind. */
   readonly #seen = new Map<string, SshHost>();
@@ -44,23 +45,18 @@ export class SshRoutes {
     return route;
   }
 
-  /** `covey_node`, with operations that first note their host. */
-  watching({ definition }: Resource<ProviderData>): Resource<ProviderData> {
-    const seen = <Model extends object>(model: Model): Model => {
-      const node: NodeAttributes = model;
+  /** A node's operations first note its host. */
+  node(inner: NodeOperations): Partial<NodeOperations> {
+    const seen = (node: NodeModel): NodeModel => {
       const host = hostOfNode(node);
       if (host) this.#seen.set([node.id?.split("/")[0], host.address].join("/"), host);
-      return model;
+      return node;
     };
-    const update = definition.update?.bind(definition);
     return {
-      definition: {
-        ...definition,
-        create: (context, plan) => definition.create(context, seen(plan)),
-        read: (context, state) => definition.read(context, seen(state)),
-        delete: (context, state) => definition.delete(context, seen(state)),
-        ...(update && { update: (context, plan, state) => update(context, seen(plan), state) }),
-      },
+      create: (context, plan) => inner.create(context, seen(plan)),
+      read: (context, state) => inner.read(context, seen(state)),
+      update: (context, plan, state) => inner.update(context, seen(plan), state),
+      delete: (context, state) => inner.delete(context, seen(state)),
     };
   }
 

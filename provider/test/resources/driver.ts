@@ -7,30 +7,15 @@ import type { Reported, TestPlan, TestPrior, TestState } from "../../src/plugin/
 import { encodeAccessKey } from "../../src/resources/keys/access-key";
 import { encodeJoinKey } from "../../src/resources/keys/join-key";
 import {
-  clusterResource,
-  defaultNodeTiming,
-  frameworkResource,
-  imageResource,
-  jobResource,
-  loadBalancerResource,
-  nodeResource,
-  notifyResource,
-  roleResource,
-  serviceResource,
-  survivalResource,
-  fenceResource,
-  volumeResource,
-  backupResource,
   Contacts,
+  defaultNodeTiming,
+  guardedResources,
   JobWaits,
-  Owners,
   PlanRecord,
+  SshRoutes,
   VoterTurns,
-  withPlanChecks,
-  withSurvivalWarning,
 } from "../../src/resources";
-import type { ProviderData } from "../../src/resources";
-import type { Stack } from "../../src/resources/owners/stack";
+import type { ProviderData, Run } from "../../src/resources";
 import type { AddressOf } from "../../src/resources/replacements/refusals";
 
 export type Model = Readonly<Record<string, unknown>>;
@@ -103,13 +88,32 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
 }
 
 /** The provider's facts about the stack that it runs for. */
-export interface Setting {
+export interface Setting extends Partial<Omit<Run, "routes">> {
   readonly addressOf?: AddressOf;
-  readonly stack?: Stack;
-  readonly isRecovery?: boolean;
 }
 
-const someStack = { id: "test", stack: "test", recoverCommand: "'covey recover-state'" };
+/** By default, the stack has a state, which names no address. */
+function runOf({ addressOf = () => Promise.resolve(undefined), ...more }: Setting): Run {
+  const { connections } = machines;
+  return {
+    stack: { id: "test", stack: "test", recoverCommand: "'covey recover-state'" },
+    place: { folder: "/nowhere", file: undefined, stack: undefined, workspace: "default" },
+    stored: {
+      addressOf,
+      hasResources: () => Promise.resolve(true),
+      isInAnyStack: () => Promise.resolve(false),
+    },
+    routes: new SshRoutes({
+      connections,
+      env: {},
+      recovery: null,
+      stored: () => Promise.resolve([]),
+    }),
+    isRecovering: false,
+    recovery: null,
+    ...more,
+  };
+}
 
 /**
  * One resource type in the framework's in-process Terraform, which checks Terraform's rules at each
@@ -125,10 +129,9 @@ export class Driver {
     over: Partial<ProviderData> = {},
     /** Gets each line of Terraform's log. */
     told: (line: string) => void = () => undefined,
-    { addressOf = () => Promise.resolve(undefined), stack = someStack, isRecovery }: Setting = {},
+    setting: Setting = {},
   ) {
     this.data = providerData(over);
-    const owners = new Owners(stack, addressOf, isRecovery);
     this.#terraform = new InProcessTerraform(
       withProviderData<ProviderData>().provider({
         name: "covey",
@@ -136,23 +139,7 @@ export class Driver {
         version: "0.0.0",
         schema: { attributes: {} },
         configure: () => this.data,
-        resources: [
-          clusterResource,
-          frameworkResource,
-          imageResource,
-          jobResource,
-          loadBalancerResource,
-          nodeResource,
-          roleResource,
-          notifyResource,
-          serviceResource,
-          survivalResource,
-          fenceResource,
-          volumeResource,
-          backupResource,
-        ].map((resource) =>
-          owners.watching(withPlanChecks(withSurvivalWarning(resource), addressOf)),
-        ),
+        resources: guardedResources(runOf(setting)),
       }),
       { log: logTo(told) },
     );

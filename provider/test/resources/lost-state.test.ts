@@ -4,16 +4,9 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { rebuildFileName, recoveryFileName, recoveryText } from "@covey/agent/contract";
-import { UNKNOWN, withProviderData } from "../../src/plugin";
-import { InProcessTerraform, type TestPrior } from "../../src/plugin/testing";
-import {
-  clusterResource,
-  LostState,
-  nodeResource,
-  roleResource,
-  StoredState,
-} from "../../src/resources";
-import type { ProviderData } from "../../src/resources";
+import { UNKNOWN } from "../../src/plugin";
+import { StoredState } from "../../src/resources";
+import { thingTypes } from "../../src/resources/owners/thing";
 import {
   accessKey,
   authority,
@@ -21,9 +14,10 @@ import {
   Driver,
   joinKey,
   type Model,
-  providerData,
+  type Outcome,
 } from "./driver";
 import { FakeCluster } from "./fake-cluster";
+import { FakeThings } from "./fake-things";
 
 const voters = { a: "10.0.0.1" };
 const cluster = { name: clusterName, voters };
@@ -52,26 +46,16 @@ function putState(stack: string): void {
 /** The errors of one plan of the stack `shop`, which creates these resources. `stored`: a cluster of its state. */
 async function errorsOf(
   resources: Record<string, Model> | [string, Model][],
-  stored?: TestPrior,
+  stored?: Outcome,
 ): Promise<string> {
   const file = join(folder, "terraform.shop.tfstate");
   const place = { folder, file, stack: "shop", workspace: "default" };
-  const lost = new LostState(place, new StoredState(place, undefined));
-  const terraform = new InProcessTerraform(
-    withProviderData<ProviderData>().provider({
-      name: "covey",
-      address: "example.invalid/covey/covey",
-      version: "0.0.0",
-      schema: { attributes: {} },
-      configure: () => providerData(),
-      resources: [clusterResource, nodeResource, roleResource].map((one) => lost.watching(one)),
-    }),
-  );
-  await terraform.configure();
-  if (stored) await terraform.plan("covey_cluster", cluster, stored);
+  const setting = { place, stored: new StoredState(place, undefined) };
+  const terraform = new Driver("covey_cluster", {}, undefined, setting);
+  if (stored) await terraform.plan(cluster, stored);
   const errors: string[] = [];
   for (const [type, config] of Array.isArray(resources) ? resources : Object.entries(resources)) {
-    const { diagnostics } = await terraform.plan(type, config);
+    const { diagnostics } = await terraform.planOf(type, config);
     errors.push(...diagnostics.filter((one) => one.severity === "error").map((one) => one.detail));
   }
   return errors.join("\n");
@@ -90,7 +74,7 @@ test.each([undefined, "", '{"resources":[]}'])(
 );
 
 test("nothing is created after an interrupted rebuild, until the user deletes its mark", async () => {
-  const { prior } = await new Driver("covey_cluster").apply(cluster);
+  const prior = await new Driver("covey_cluster").apply(cluster);
   const plan = () => errorsOf({ covey_role: { name: "team", cluster: UNKNOWN } }, prior);
   put(rebuildFileName(clusterName), "");
   const error = await plan();
@@ -134,16 +118,64 @@ describe("a stack without a state that deploys to the cluster of another", () =>
   const roles = (count: number, key: string): [string, Model][] =>
     Array.from({ length: count }, (_, at) => ["covey_role", { name: `r${at}`, cluster: key }]);
 
-  it("is refused if the cluster has one of its things", async () => {
+  const things: Readonly<Record<string, Model>> = {
+    covey_service: { image: "demo" },
+    covey_load_balancer: { listeners: [{ port: 80, service: "web" }] },
+    covey_job: { image: "job" },
+    covey_volume: { size_mib: 64 },
+    covey_role: { weight: 2 },
+    covey_framework: { roles: ["eng"] },
+  };
+  const thing = (type: string, name: string, key: string): [string, Model] => [
+    type,
+    { ...things[type], name, cluster: key },
+  ];
+  const others: FakeCluster[] = [];
+  afterEach(() => Promise.all(others.splice(0).map((one) => one.close())));
+
+  /** A cluster with the thing `old`, whose owner it does not know. */
+  async function clusterWith(type: string): Promise<{ other: FakeCluster; key: string }> {
     const other = await FakeCluster.make();
-    try {
-      const key = accessKey([await other.listen()]);
-      other.roles.set("r2", { name: "r2", weight: 2, guarantee: {}, limit: {} });
-      expect(await errorsOf(roles(2, key))).toBe("");
-      expect(await errorsOf(roles(3, key))).toContain(remedy);
-    } finally {
-      await other.close();
-    }
+    others.push(other);
+    other.things = new FakeThings();
+    const key = accessKey([await other.listen()]);
+    const [, config] = thing(type, "old", key);
+    expect((await new Driver(type).apply(config)).error).toBe("");
+    other.things.owners?.clear();
+    other.requests.length = 0;
+    return { other, key };
+  }
+
+  it("is tried with each type that has a name, except images, which need no recovery", () => {
+    const named = Object.keys(thingTypes).filter((type) => !thingTypes[type]?.isSingle);
+    expect([...Object.keys(things), "covey_image"].sort()).toEqual(named.sort());
+  });
+
+  it.each(Object.keys(things))("is refused once if the cluster has its %s", async (type) => {
+    const { key } = await clusterWith(type);
+    expect(await errorsOf([thing(type, "new", key)])).toBe("");
+    const errors = await errorsOf(["new", "old", "old"].map((name) => thing(type, name, key)));
+    expect(errors.split(remedy)).toHaveLength(2);
+  });
+
+  it("waits only briefly for the answer about any type, and then asks nothing more", async () => {
+    const tryWith = async (type: string): Promise<unknown> => {
+      const { other, key } = await clusterWith(type);
+      other.slow = { requests: /^GET .v1.(?!owners)/, ms: 4000 };
+      const errors = await errorsOf(["old", "new"].map((name) => thing(type, name, key)));
+      return [type, errors, other.requests.filter((one) => !one.includes("owners")).length];
+    };
+    const types = Object.keys(things);
+    expect(await Promise.all(types.map(tryWith))).toEqual(types.map((type) => [type, "", 1]));
+  });
+
+  it("does not ask a cluster that has left another guard's question unanswered", async () => {
+    const { other, key } = await clusterWith("covey_role");
+    other.unanswered = [];
+    expect(
+      await errorsOf(Object.keys(things).map((type) => thing(type, type.slice(-3), key))),
+    ).toBe("");
+    expect(other.unanswered).toEqual(["GET /v1/owners"]);
   });
 
   it("asks a cluster that does not answer only for its first resource", async () => {

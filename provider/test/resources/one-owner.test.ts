@@ -79,7 +79,7 @@ it("has a row for each type that has an owner", () => {
 });
 
 describe.each(Object.entries(definitions))("%s", (type, define) => {
-  const config = (n = 1): Model => ({ ...define(n), cluster: key });
+  const config = (n = 1) => ({ ...define(n), cluster: key });
   const thing = () => thingOf(thingTypes[type]!, config());
   const production = (): Driver => stackOf(type, "production");
   const staging = (): Driver => stackOf(type, "staging");
@@ -162,7 +162,7 @@ describe.each(Object.entries(definitions))("%s", (type, define) => {
     expect((await laptop.apply(config())).error).toContain(
       "'covey recover-state --stack production'",
     );
-    const recovery = stackOf(type, "production", "laptop", { isRecovery: true });
+    const recovery = stackOf(type, "production", "laptop", { isRecovering: true });
     const read = await recovery.read({ prior: { state: prior.state } } as Outcome);
     succeeded(await laptop.apply(config(2), succeeded(await laptop.read(read))));
   });

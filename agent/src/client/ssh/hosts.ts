@@ -16,7 +16,7 @@ type Place = Pick<SshEndpoint, "host" | "port" | "user">;
 type SshAttributes = LoginAttributes & Place;
 
 /** The attributes that are read of a `covey_node`. */
-export interface NodeAttributes {
+interface NodeAttributes {
   /** `CLUSTER/NAME`. */
   readonly id?: string | null;
   readonly address?: string | null;

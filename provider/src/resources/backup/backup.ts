@@ -63,7 +63,7 @@ function refreshed({ spec, digests }: RepositoryView, state: Named): Named {
 export const backup: DeclaredResource<RepositoryView, Named> = {
   noun: "Setting",
   undo: () => "DELETE /v1/backup/repository of the cluster's API",
-  find: async (client) => (await client.backup()).repository,
+  find: async (client, _name, call) => (await client.backup(call)).repository,
   remove: (client) => client.deleteRepository(),
   put: (plan, send) =>
     send((client, call) => client.putRepository(inputOf(fields, plan), call)).then(() => plan),

@@ -36,7 +36,7 @@ type Found = NonNullable<FenceView["settings"]>;
 const setting: DeclaredResource<Found, FenceModel & { readonly name: string }> = {
   noun: "Setting",
   undo: () => "DELETE /v1/fence",
-  find: async (client) => (await client.fence()).settings,
+  find: async (client, _name, call) => (await client.fence(call)).settings,
   remove: (client) => client.deleteFence(),
   async put(plan, send) {
     await send((client, call) => client.putFence(inputOf(fenceFields, plan), call));

@@ -16,7 +16,8 @@ import { seal, unseal } from "./sealed-token";
 export const framework: DeclaredResource<Principal, FrameworkModel> = {
   noun: "Framework",
   undo: (name) => `'covey principals remove ${name}'`,
-  find: async (client, name) => (await client.principals()).find((one) => one.name === name),
+  find: async (client, name, call) =>
+    (await client.principals(call)).find((one) => one.name === name),
   listed: { all: (client, call) => client.principals(call), nameOf: ({ name }) => name },
   remove: removeWithFrameworks,
   staysInOldCluster: true,

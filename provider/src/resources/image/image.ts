@@ -19,7 +19,7 @@ type Write = WriteContext<typeof imageSchema, ProviderData>;
 export const image: Declared<ImageView> = {
   noun: "Image",
   undo: (name) => `DELETE /v1/images/${name} of the cluster's API`,
-  find: (client, name) => client.findImage(name),
+  find: (client, name, call) => client.findImage(name, call),
   remove: (client, name) => client.deleteImage(name),
 };
 

@@ -25,7 +25,7 @@ import type { JobModel, JobPlan } from "./schema";
 export const job: DeclaredResource<JobView, JobModel> = {
   noun: "Job",
   undo: (name) => `DELETE /v1/jobs/${name} of the cluster's API`,
-  find: (client, name) => client.findJob(name),
+  find: (client, name, call) => client.findJob(name, call),
   listed: { all: (client, call) => client.jobs(call), nameOf: ({ spec }) => spec.name },
   remove: (client, name) => client.deleteJob(name),
   tasks: async (client, name, call) => {

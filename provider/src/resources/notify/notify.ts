@@ -41,8 +41,8 @@ type NotifyModel = Model<typeof schema>;
 export const notify: Declared<NotifyView> = {
   noun: "Setting",
   undo: () => "DELETE /v1/notify",
-  async find(client) {
-    const view = await client.notify();
+  async find(client, _name, call) {
+    const view = await client.notify(call);
     return view.receivers.length > 0 || view.heartbeat ? view : undefined;
   },
   remove: (client) => client.deleteNotify(),

@@ -9,10 +9,9 @@ import {
   serviceBehind,
 } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
+import type { ThingModel } from "../guard";
 import type { Stack } from "./stack";
 import { type Thing, thingOf, thingTypes } from "./thing";
-
-type Model = Readonly<Record<string, unknown>>;
 
 /** A planned resource names a thing. */
 export interface Use {
@@ -21,7 +20,7 @@ export interface Use {
 }
 
 /** The things that the resource names, as far as their names are known. */
-export function referencesIn(model: Model): Reference[] {
+export function referencesIn(model: ThingModel): Reference[] {
   // A rename has a refusal of its own, which no consent lifts.
   return referencesOf(knownFields(model) as Naming).filter(({ prop }) => prop !== "renamedFrom");
 }
@@ -48,7 +47,7 @@ export function grantorsOf({ prop, thing }: Use): Thing[] {
 }
 
 /** @param found a view of the cluster's API */
-export function consents(found: unknown, client: Model, { stack }: Stack): boolean {
+export function consents(found: unknown, client: ThingModel, { stack }: Stack): boolean {
   const { sharedWith = [] } =
     (found as { spec?: { sharedWith?: string[] } } | undefined)?.spec ?? {};
   return [client["scope"], stack].some(
@@ -57,14 +56,14 @@ export function consents(found: unknown, client: Model, { stack }: Stack): boole
 }
 
 /** The name that an owner must write in `sharedWith`. */
-export function askedName({ scope }: Model, { stack }: Stack): string {
+export function askedName({ scope }: ThingModel, { stack }: Stack): string {
   return typeof scope === "string" ? scope : stack;
 }
 
 export function notShared(
   { prop, thing }: Use,
   owner: Owner,
-  client: Model,
+  client: ThingModel,
   own: Stack,
 ): PluginError {
   const { declared, name, kind } = thing;
@@ -75,7 +74,7 @@ export function notShared(
       : `Name a ${kind} of this stack. Or let the owner add this line to that ${kind} or to its system, and deploy that stack first:\n\n  sharedWith: [${JSON.stringify(asked)}],`;
   return new PluginError(
     `${declared.noun} '${name}' belongs to another stack`,
-    `'${String(client["name"])}' names it in ${prop}, but it belongs to stack '${owner.stack}', which has not shared it with '${asked}'. ${wayOut}`,
+    `'${String(client.name)}' names it in ${prop}, but it belongs to stack '${owner.stack}', which has not shared it with '${asked}'. ${wayOut}`,
   );
 }
 

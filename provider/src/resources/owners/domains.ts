@@ -1,18 +1,17 @@
 /** A domain leads to one service. These are the refusals of a second. */
 import { type Claim, clashes, nearestTo, type Owner, placeOf } from "@covey/agent/contract";
 import { PluginError, type ResourceContext } from "../../plugin";
+import type { ThingPlan } from "../guard";
 import type { ProviderData } from "../provider-data";
 import type { Stack } from "./stack";
 import type { Thing, ThingType } from "./thing";
 
-type Model = Readonly<Record<string, unknown>>;
-
-function claimsIn({ claims }: ThingType, model: Model | undefined): readonly Claim[] {
+function claimsIn({ claims }: ThingType, model: ThingPlan | undefined): readonly Claim[] {
   return (model && claims?.(model as never)) ?? [];
 }
 
 /** The domains that the change from `prior` adds. */
-export function newClaims(type: ThingType, planned: Model, prior?: Model): Claim[] {
+export function newClaims(type: ThingType, planned: ThingPlan, prior?: ThingPlan): Claim[] {
   const before = new Set(claimsIn(type, prior).map(placeOf));
   return claimsIn(type, planned).filter((claim) => !before.has(placeOf(claim)));
 }
@@ -21,11 +20,11 @@ export function newClaims(type: ThingType, planned: Model, prior?: Model): Claim
 export function refuseSecondClaim(
   { providerData }: ResourceContext<ProviderData>,
   type: ThingType,
-  planned: Model,
+  planned: ThingPlan,
 ): void {
   // A load balancer of the same program may take some paths of a service's domain.
   for (const claim of claimsIn(type, planned).filter(({ leadsTo }) => !leadsTo)) {
-    const { claims } = providerData.plan.in(planned["cluster"]);
+    const { claims } = providerData.plan.in(planned.cluster);
     const first = claims.get(placeOf(claim)) ?? claim;
     claims.set(placeOf(claim), first);
     if (clashes(first, claim))

@@ -9,10 +9,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { type CallOptions, type Claim, clashes, type Owner } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
-import { isUnknown } from "../../plugin";
-import type { DeferrableContext, PluginError, Resource, ResourceContext } from "../../plugin";
+import type { DeferrableContext, PluginError, ResourceContext } from "../../plugin";
 import { isSameCluster, persist, withCluster } from "../cluster-client";
 import { declaredId, declareWithinMs } from "../declared";
+import { type Guard, isPlaced, type ThingModel, type ThingOperations } from "../guard";
 import { askBriefly } from "../plan/ask-briefly";
 import { ignoreRefusal, ownersIn } from "../plan/lists";
 import { told } from "../problems";
@@ -26,18 +26,16 @@ import type { Stack } from "./stack";
 import { takenOver, type Thing, thingOf, type ThingType, thingTypes } from "./thing";
 
 type Context = ResourceContext<ProviderData>;
-type Definition = Resource<ProviderData>["definition"];
-type Model = Readonly<Record<string, unknown>>;
 
 interface Claimant {
   readonly thing: Thing;
   readonly claims: readonly Claim[];
-  readonly model: Model;
+  readonly model: ThingModel;
 }
 
 const ownerKey = "owner";
 
-export class Owners {
+export class Owners implements Guard {
   /** @param isRecovery `covey recover-state` runs Terraform, so a reading is an import */
   constructor(
     private readonly stack: Stack,
@@ -45,20 +43,17 @@ export class Owners {
     private readonly isRecovery = false,
   ) {}
 
-  watching(resource: Resource<ProviderData>): Resource<ProviderData> {
-    const { definition } = resource;
-    const type = thingTypes[definition.type];
-    if (!type) return resource;
-    const changed = { ...this.#readings(definition, type), ...this.#writes(definition, type) };
-    return { definition: { ...definition, ...changed } };
+  thing(inner: ThingOperations): Partial<ThingOperations> {
+    const type = thingTypes[inner.type];
+    return type ? { ...this.#readings(inner, type), ...this.#writes(inner, type) } : {};
   }
 
-  #readings(definition: Definition, type: ThingType): Partial<Definition> {
+  #readings(inner: ThingOperations, type: ThingType): Partial<ThingOperations> {
     return {
-      read: async (given, state) => {
-        const [context, thing] = [given as Context, thingOf(type, state)];
+      read: async (context, state) => {
+        const thing = thingOf(type, state);
         const [found, other] = await Promise.all([
-          definition.read(given, state),
+          inner.read(context, state),
           this.#otherOwner(context, thing),
         ]);
         if (!found || !other) return found;
@@ -66,55 +61,54 @@ export class Owners {
         else context.diagnostics.warn(...leftAlone(thing, other, this.stack));
         return this.isRecovery ? found : undefined;
       },
-      import: async (given, id) => {
-        const context = given as Context;
-        const found = await definition.import?.(given, id);
-        if (found)
+      import: async (context, id) => {
+        const found = await inner.import(context, id);
+        if (found && isPlaced(found))
           context.private.set(ownerKey, (await ownerOf(context, thingOf(type, found)))?.id);
         return found;
       },
       modifyPlan: async (context, request) => {
-        const { planned } = request;
-        const isKnown = !isUnknown(planned["name"]) && !isUnknown(planned["cluster"]);
-        refuseSecondClaim(context as Context, type, planned);
-        if (isKnown && !this.isRecovery)
-          await this.#refuseInPlan(context as DeferrableContext<ProviderData>, type, request);
-        return (await definition.modifyPlan?.(context, request)) ?? planned;
+        const { planned, prior } = request;
+        refuseSecondClaim(context, type, planned);
+        if (isPlaced(planned) && !this.isRecovery)
+          await this.#refuseInPlan(context, type, { planned, prior });
+        return inner.modifyPlan(context, request);
       },
     };
   }
 
-  #writes(definition: Definition, type: ThingType): Partial<Definition> {
+  #writes(inner: ThingOperations, type: ThingType): Partial<ThingOperations> {
     return {
       create: async (context, plan) => {
-        await this.#refuseTakeOver(context as Context, takenOver(type, plan, undefined));
-        await this.#refuseDomains(context as Context, type, plan);
-        await this.#refuseUses(context as Context, thingOf(type, plan), plan);
-        await this.#claim(context as Context, thingOf(type, plan), plan);
-        return definition.create(context, plan);
+        const thing = thingOf(type, plan);
+        await this.#refuseTakeOver(context, takenOver(type, plan, undefined));
+        await this.#refuseDomains(context, type, plan);
+        await this.#refuseUses(context, thing, plan);
+        await this.#claim(context, thing, plan);
+        return inner.create(context, plan);
       },
-      update: async (given, plan, state) => {
-        const [context, thing] = [given as Context, thingOf(type, plan)];
+      update: async (context, plan, state) => {
+        const thing = thingOf(type, plan);
         await this.#refuseTakeOver(context, takenOver(type, plan, state));
         await this.#refuseDomains(context, type, plan, state);
         await this.#refuseUses(context, thing, plan);
-        if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
+        if (isSameCluster(state.cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
           const owner = await ownerOf(context, thing);
           if (owner && !this.#isOwn(context, owner))
             throw belongsToAnother(thing, owner, this.stack);
           if (owner && owner.stack !== this.stack.stack) await this.#inherit(context, thing);
         } else await this.#claim(context, thing, plan);
-        return (await definition.update?.(given, plan, state)) ?? plan;
+        return inner.update(context, plan, state);
       },
-      delete: async (given, state) => {
-        const [context, thing] = [given as Context, thingOf(type, state)];
+      delete: async (context, state) => {
+        const thing = thingOf(type, state);
         const owner = await ownerOf(context, thing);
         if (owner && !this.#isOwn(context, owner)) {
           context.diagnostics.warn(...leftAlone(thing, owner, this.stack));
           return;
         }
-        await definition.delete(given, state);
+        await inner.delete(context, state);
         if (!owner) return;
         // A record that stays does no harm, because the next create replaces it.
         await withCluster(thing.access, (client) =>
@@ -128,7 +122,7 @@ export class Owners {
    * Makes this stack the owner of a name that is free, or that an interrupted deploy has used.
    * @throws PluginError if the cluster has something else of this name
    */
-  async #claim(context: Context, thing: Thing, plan: Model): Promise<void> {
+  async #claim(context: Context, thing: Thing, plan: ThingModel): Promise<void> {
     const { kind, name, declared, createMs } = thing;
     const { created } = context.providerData.plan.in(thing.cluster);
     const isSecond = created.has(thing.key);
@@ -162,7 +156,7 @@ export class Owners {
   async #refuseInPlan(
     context: DeferrableContext<ProviderData>,
     type: ThingType,
-    { prior, planned }: { readonly prior: Model | undefined; readonly planned: Model },
+    { prior, planned }: { readonly prior: ThingModel | undefined; readonly planned: ThingModel },
   ): Promise<void> {
     const foreignOwnerOf = (thing: Thing) =>
       askBriefly(context, thing.cluster, (client, call) =>
@@ -189,7 +183,7 @@ export class Owners {
     if (taken) throw taken;
   }
 
-  async #refuseUses(context: Context, thing: Thing, plan: Model): Promise<void> {
+  async #refuseUses(context: Context, thing: Thing, plan: ThingModel): Promise<void> {
     if (referencesIn(plan).length === 0) return;
     const ask = askPatiently(context, thing, declareWithinMs, "saved");
     const notAllowed = await ask((client) => this.#foreignUse(context, plan, client));
@@ -199,11 +193,11 @@ export class Owners {
   /** The refusal for the first thing that the resource names and that another stack has not shared. */
   async #foreignUse(
     context: Context,
-    model: Model,
+    model: ThingModel,
     client: CoveyClient,
     call?: CallOptions,
   ): Promise<PluginError | undefined> {
-    const cluster = String(model["cluster"]);
+    const { cluster } = model;
     const owners = await ownersIn(context, cluster, client, call);
     for (const use of referencesIn(model).flatMap((one) => useOf(one, cluster, owners) ?? [])) {
       const owner = await this.#foreignOwner(context, use.thing, client, call);
@@ -220,8 +214,8 @@ export class Owners {
   async #refuseDomains(
     context: Context,
     type: ThingType,
-    model: Model,
-    prior?: Model,
+    model: ThingModel,
+    prior?: ThingModel,
   ): Promise<void> {
     const [thing, claims] = [thingOf(type, model), newClaims(type, model, prior)];
     if (claims.length === 0) return;

@@ -4,6 +4,7 @@ import { backup } from "../backup/backup";
 import { accessOf } from "../cluster-client";
 import type { Declared } from "../declared";
 import { framework } from "../framework/framework";
+import type { ThingModel } from "../guard";
 import { image } from "../image/image";
 import { job } from "../job/job";
 import type { AccessKey } from "../keys/access-key";
@@ -61,17 +62,15 @@ export interface Thing extends ThingType {
   readonly key: string;
 }
 
-/** @param model has a known name and cluster */
-export function thingOf(type: ThingType, model: Readonly<Record<string, unknown>>): Thing {
-  const { name = type.kind, cluster } = model as { name?: string; cluster: string };
+export function thingOf(type: ThingType, { name = type.kind, cluster }: ThingModel): Thing {
   return { ...type, name, cluster, access: accessOf(cluster), key: `${type.kind}/${name}` };
 }
 
 /** The thing whose place this one takes by the change from `prior`. undefined: there is none. */
 export function takenOver(
   type: ThingType,
-  model: Readonly<Record<string, unknown>>,
-  prior: Readonly<Record<string, unknown>> | undefined,
+  model: ThingModel,
+  prior: ThingModel | undefined,
 ): Thing | undefined {
   if (type.takesOver === undefined) return undefined;
   const name = model[type.takesOver];

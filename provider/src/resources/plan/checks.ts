@@ -2,7 +2,8 @@
  * Fills the record of the plan, and runs the checks that need several resources. A check is a function
  * from the record to findings. Resources come in any order, so the later one of a pair reports it.
  */
-import { type DeferrableContext, PluginError, type Resource } from "../../plugin";
+import { type DeferrableContext, PluginError } from "../../plugin";
+import type { AnyModel, Guard, Operations } from "../guard";
 import { ofJobCycle } from "../job/cycles";
 import { ofLostServers } from "../node/lost-servers";
 import { ofUnlikeNodes } from "../node/unlike-nodes";
@@ -45,35 +46,27 @@ const ofDeclared: readonly Check<Declared>[] = [
 ];
 
 /** @param addressOf finds a resource's address in the state, which Terraform does not tell */
-export function withPlanChecks(
-  { definition }: Resource<ProviderData>,
-  addressOf: AddressOf,
-): Resource<ProviderData> {
-  const { type } = definition;
-  return {
-    definition: {
-      ...definition,
-      planDestroy: async (context, state) => {
-        await definition.planDestroy?.(context, state);
-        await destroys(context as Context, plannedOf(type, state), addressOf);
-      },
-      modifyPlan: async (context, request) => {
-        const model = (await definition.modifyPlan?.(context, request)) ?? request.planned;
-        const next = plannedOf(type, model);
-        const prior = request.prior && plannedOf(type, request.prior);
-        // Terraform plans a replacement twice: with the prior state, and then without.
-        if (prior && next.name !== undefined && next.name !== prior.name) {
-          report(
-            context as Context,
-            prior,
-            ofEmptyVolumes({ ...next, prior }, (context as Context).providerData.plan),
-          );
-          await destroys(context as Context, { ...prior, isRenamed: true }, addressOf);
-        } else await declares(context as Context, { ...next, prior }, addressOf);
-        return model;
-      },
+export function planChecks(addressOf: AddressOf): Guard {
+  const checked = <State extends AnyModel, Plan extends AnyModel>(
+    inner: Operations<State, Plan>,
+  ): Partial<Operations<State, Plan>> => ({
+    async planDestroy(context, state) {
+      await inner.planDestroy(context, state);
+      await destroys(context, plannedOf(inner.type, state), addressOf);
     },
-  };
+    async modifyPlan(context, request) {
+      const model = await inner.modifyPlan(context, request);
+      const next = plannedOf(inner.type, model);
+      const prior = request.prior && plannedOf(inner.type, request.prior);
+      // Terraform plans a replacement twice: with the prior state, and then without.
+      if (prior && next.name !== undefined && next.name !== prior.name) {
+        report(context, prior, ofEmptyVolumes({ ...next, prior }, context.providerData.plan));
+        await destroys(context, { ...prior, isRenamed: true }, addressOf);
+      } else await declares(context, { ...next, prior }, addressOf);
+      return model;
+    },
+  });
+  return { cluster: checked, node: checked, thing: checked };
 }
 
 async function destroys(context: Context, former: Planned, addressOf: AddressOf): Promise<void> {

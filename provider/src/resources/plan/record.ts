@@ -78,6 +78,17 @@ export class ClusterPlan implements PlanPart {
   }
 }
 
+/** The signs by which `LostState` tells a lost state from a first deploy. */
+interface StateSigns {
+  /** Terraform has shown a resource with a state. */
+  hasResources: boolean;
+  /** The clusters that Terraform has shown with a state. A replacement is planned like a creation. */
+  readonly storedClusters: Set<string>;
+  readonly newClusters: Set<string>;
+  /** Apart from the plan's `isRefused`, because the advice of another refusal is wrong for a lost state. */
+  isRefused: boolean;
+}
+
 export class PlanRecord implements PlanPart {
   readonly destroyed: Planned[] = [];
   readonly declared: Declared[] = [];
@@ -89,6 +100,12 @@ export class PlanRecord implements PlanPart {
   isRefused = false;
   /** This process has begun to install a node. Terraform plans each later node again before its apply. */
   isInstalling = false;
+  readonly state: StateSigns = {
+    hasResources: false,
+    storedClusters: new Set(),
+    newClusters: new Set(),
+    isRefused: false,
+  };
   /** By the text of a key. A cluster has several keys. */
   readonly #clusters = new Map<string, { access: AccessKey; plan: ClusterPlan }>();
 

@@ -3,7 +3,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { rebuildFileName, recoverStateCommand, recoveryFileName } from "@covey/agent/contract";
 import type { StatePlace } from "@covey/agent/files";
-import { UnreachableError } from "../../client";
 import {
   type Connection,
   InstallError,
@@ -11,72 +10,107 @@ import {
   nodePaths,
   stopByHand,
 } from "../../connection";
-import { type DeferrableContext, isUnknown, PluginError, type Resource } from "../../plugin";
+import { type DeferrableContext, isUnknown, PluginError, type ResourceContext } from "../../plugin";
 import type { ClusterPlan } from "../cluster/schema";
+import {
+  type ClusterOperations,
+  type Guard,
+  isPlaced,
+  type NodeOperations,
+  type Operations,
+  type ThingOperations,
+  type ThingPlan,
+} from "../guard";
 import { allKnown } from "../known";
 import { operationOf } from "../node/explained";
 import { exists } from "../node/machine-needs";
 import { defaultDataDir } from "../node/node-plan";
 import type { NodePlan } from "../node/schema/schema";
 import { targetOf } from "../node/target";
+import { thingTypes } from "../owners/thing";
+import { askBriefly } from "../plan/ask-briefly";
 import type { ProviderData } from "../provider-data";
 import { RecoveryFiles } from "./recovery-files";
-import type { StoredState } from "./stored-state";
+import type { StoredResources } from "./stored-state";
 
 type Context = DeferrableContext<ProviderData>;
-type Definition = Resource<ProviderData>["definition"];
-type Model = Readonly<Record<string, unknown>>;
+
+interface Watch<State, Plan> {
+  /** Finds the sign that the new resource exists already. */
+  readonly refusalOf: (
+    context: Context,
+    planned: Plan,
+    config: Plan,
+  ) => Promise<PluginError | undefined>;
+  readonly clusterNameOf?: (state: State) => string;
+}
 
 /**
  * To Terraform, an empty state is a first deploy. Three things tell them apart: the recovery file, a
  * machine that runs the node already, and a cluster that has the resource already.
  */
-export class LostState {
-  /** The clusters that Terraform has shown with a state. A replacement is planned like a creation. */
-  readonly #storedClusters = new Set<unknown>();
-  readonly #newClusters = new Set<string>();
-  /** The keys of the clusters that have not answered. Otherwise each new resource would wait for them. */
-  readonly #silentClusters = new Set<string>();
-  #hasSeenState = false;
-  #hasRefused = false;
+export class LostState implements Guard {
   readonly #command: string;
 
   constructor(
     private readonly place: StatePlace,
-    private readonly stored: Pick<StoredState, "addressOf" | "hasResources" | "isInAnyStack">,
+    private readonly stored: StoredResources,
   ) {
     this.#command = recoverStateCommand(place.stack);
   }
 
-  watching({ definition }: Resource<ProviderData>): Resource<ProviderData> {
-    const seen = <State extends Model>(state: State): State => {
-      this.#hasSeenState = true;
-      if (definition.type === "covey_cluster") this.#storedClusters.add(state["name"]);
+  cluster(inner: ClusterOperations): Partial<ClusterOperations> {
+    return this.#watching(inner, {
+      refusalOf: (context, planned) => this.#ofCluster(context, planned),
+      clusterNameOf: ({ name }) => name,
+    });
+  }
+
+  node(inner: NodeOperations): Partial<NodeOperations> {
+    return this.#watching(inner, {
+      // The plan has the defaults, and only the configuration tells that `data_dir` is not set.
+      refusalOf: (context, planned, { data_dir }) =>
+        this.#ofNode(context, { ...planned, data_dir }),
+    });
+  }
+
+  thing(inner: ThingOperations): Partial<ThingOperations> {
+    return this.#watching(inner, {
+      refusalOf: (context, planned) => this.#ofThing(context, inner.type, planned),
+    });
+  }
+
+  #watching<State, Plan>(
+    inner: Operations<State, Plan>,
+    { refusalOf, clusterNameOf }: Watch<State, Plan>,
+  ): Partial<Operations<State, Plan>> {
+    const seen = (
+      { providerData: { plan } }: ResourceContext<ProviderData>,
+      state: State,
+    ): State => {
+      plan.state.hasResources = true;
+      if (clusterNameOf) plan.state.storedClusters.add(clusterNameOf(state));
       return state;
     };
     return {
-      definition: {
-        ...definition,
-        create: (context, plan) => this.#withWholeCommand(() => definition.create(context, plan)),
-        read: (context, state) => definition.read(context, seen(state)),
-        delete: (context, state) => definition.delete(context, seen(state)),
-        modifyPlan: async (context, request) => {
-          const { prior, planned, config } = request;
-          if (prior) seen(prior);
-          // The plan has the defaults, and only the configuration tells that `data_dir` is not set.
-          else
-            await this.#refuseCreating(context as Context, definition, {
-              ...planned,
-              data_dir: config["data_dir"],
-            });
-          return (await definition.modifyPlan?.(context, request)) ?? planned;
-        },
+      create: (context, plan) => this.#withWholeCommand(() => inner.create(context, plan)),
+      read: (context, state) => inner.read(context, seen(context, state)),
+      delete: (context, state) => inner.delete(context, seen(context, state)),
+      modifyPlan: async (context, request) => {
+        const { prior, planned, config } = request;
+        if (prior) seen(context, prior);
+        else
+          refuseOnce(
+            context,
+            this.#ofRebuild(context) ?? (await refusalOf(context, planned, config)),
+          );
+        return inner.modifyPlan(context, request);
       },
     };
   }
 
   /** A resource that finds itself in the cluster does not know its stack. */
-  async #withWholeCommand<T>(act: () => Promise<T> | T): Promise<T> {
+  async #withWholeCommand<T>(act: () => Promise<T>): Promise<T> {
     try {
       return await act();
     } catch (error) {
@@ -86,24 +120,10 @@ export class LostState {
     }
   }
 
-  async #refuseCreating(context: Context, definition: Definition, plan: Model): Promise<void> {
-    const refusal =
-      this.#ofRebuild() ??
-      (definition.type === "covey_cluster"
-        ? await this.#ofCluster(plan as ClusterPlan)
-        : definition.type === "covey_node"
-          ? await this.#ofNode(context, plan as NodePlan)
-          : await this.#ofWork(context, definition, plan));
-    // One refusal is enough, because each resource of the stack would have one.
-    if (!refusal || this.#hasRefused) return;
-    this.#hasRefused = true;
-    throw refusal;
-  }
-
   /** The nodes of an interrupted rebuild run, and have none of the cluster's data. */
-  #ofRebuild(): PluginError | undefined {
-    const file = [...this.#storedClusters]
-      .map((name) => join(this.place.folder, rebuildFileName(String(name))))
+  #ofRebuild({ providerData: { plan } }: Context): PluginError | undefined {
+    const file = [...plan.state.storedClusters]
+      .map((name) => join(this.place.folder, rebuildFileName(name)))
       .find((one) => existsSync(one));
     if (file === undefined) return undefined;
     return new PluginError(
@@ -112,10 +132,14 @@ export class LostState {
     );
   }
 
-  async #ofCluster({ name, voters }: ClusterPlan): Promise<PluginError | undefined> {
-    if (isUnknown(name) || this.#storedClusters.has(name)) return undefined;
+  async #ofCluster(
+    context: Context,
+    { name, voters }: ClusterPlan,
+  ): Promise<PluginError | undefined> {
+    const { storedClusters, newClusters } = context.providerData.plan.state;
+    if (isUnknown(name) || storedClusters.has(name)) return undefined;
     if ((await this.stored.addressOf("covey_cluster", name)) !== undefined) return undefined;
-    this.#newClusters.add(name);
+    newClusters.add(name);
     const found = new RecoveryFiles(this.place).find(name);
     if (!found) return undefined;
     const { file, key } = found;
@@ -132,11 +156,12 @@ export class LostState {
   /** A node of a new cluster has no key yet. Terraform has planned that cluster before it. */
   async #ofNode(context: Context, node: NodePlan): Promise<PluginError | undefined> {
     const { name, data_dir, ssh } = node;
+    const { newClusters } = context.providerData.plan.state;
     if (!isUnknown(node.cluster) || node.docker !== null) return undefined;
     if (isUnknown(name) || isUnknown(data_dir) || !allKnown(ssh)) return undefined;
     const look = async (connection: Connection): Promise<PluginError | undefined> => {
       if (ssh !== null && !(await exists(connection, ssh))) return undefined;
-      for (const cluster of this.#newClusters) {
+      for (const cluster of newClusters) {
         const paths = nodePaths(data_dir ?? defaultDataDir(`${cluster}/${name}`));
         const owner = await installedOwner(connection, paths);
         if (owner?.cluster !== cluster || owner.node !== name) continue;
@@ -147,7 +172,7 @@ export class LostState {
       }
       return undefined;
     };
-    if (this.#newClusters.size === 0) return undefined;
+    if (newClusters.size === 0) return undefined;
     return context.providerData.machines
       .use(targetOf({ ssh }), operationOf(context), look)
       .catch((error: unknown) => {
@@ -158,36 +183,28 @@ export class LostState {
   }
 
   /** For a stack that deploys to the cluster of another. An image that a killed deploy has left needs no recovery. */
-  async #ofWork(
+  async #ofThing(
     context: Context,
-    definition: Definition,
-    { name, cluster }: Model,
+    type: string,
+    planned: ThingPlan,
   ): Promise<PluginError | undefined> {
-    if (typeof name !== "string" || typeof cluster !== "string") return undefined;
-    if (this.#hasSeenState || this.#newClusters.size > 0 || definition.type === "covey_image")
+    const kind = type === "covey_image" ? undefined : thingTypes[type]?.declared;
+    if (!kind || !isPlaced(planned) || planned.name === undefined) return undefined;
+    const { hasResources, newClusters } = context.providerData.plan.state;
+    if (hasResources || newClusters.size > 0 || (await this.stored.hasResources()))
       return undefined;
-    if (this.#silentClusters.has(cluster)) return undefined;
-    if (await this.stored.hasResources()) return undefined;
-    const providerData = { ...context.providerData, accessKey: cluster };
-    const find = (): unknown => definition.import?.({ ...context, providerData }, name);
-    if (!(await this.#orNothing(cluster, find))) return undefined;
-    const noun = definition.type.replace("covey_", "").replaceAll("_", " ");
+    const { name, cluster } = planned;
+    // The apply reports a cluster that it cannot ask.
+    const found = await askBriefly(context, cluster, (client, call) =>
+      kind.find(client, name, call),
+    );
+    if (found === undefined) return undefined;
+    const noun = type.replace("covey_", "").replaceAll("_", " ");
     return new PluginError(
       `Terraform's state is empty, but ${noun} '${name}' exists already`,
       `If this stack has deployed it, its state is lost. An interrupted deploy can leave an empty state.\n\n${this.#remedy()}\n\nIf another stack has deployed it, give this ${noun} another name.`,
       ["name"],
     );
-  }
-
-  /** The apply reports a cluster that it cannot ask. */
-  async #orNothing(cluster: string, find: () => unknown): Promise<unknown> {
-    try {
-      return await find();
-    } catch (error) {
-      if (error instanceof PluginError && error.cause instanceof UnreachableError)
-        this.#silentClusters.add(cluster);
-      return undefined;
-    }
   }
 
   #lost(sign: string, anew: string): PluginError {
@@ -198,4 +215,11 @@ export class LostState {
   #remedy(): string {
     return `To bring the state back, without any change in the cluster,\n  run ${this.#command}`;
   }
+}
+
+/** One refusal is enough, because each resource of the stack would have one. */
+function refuseOnce({ providerData: { plan } }: Context, refusal: PluginError | undefined): void {
+  if (!refusal || plan.state.isRefused) return;
+  plan.state.isRefused = true;
+  throw refusal;
 }

@@ -2,11 +2,11 @@
 import type { StateRecovery } from "@covey/agent/contract";
 import { assertKeyPair, reasonOf } from "../../connection";
 import { isUnknown, PluginError } from "../../plugin";
-import type { ResourceDefinition } from "../../plugin";
 import { persist, withCluster } from "../cluster-client";
 import { withKey } from "../cluster/cluster";
 import { isSame } from "../cluster/founders";
-import type { ClusterModel, clusterSchema } from "../cluster/schema";
+import type { ClusterModel } from "../cluster/schema";
+import type { ClusterOperations } from "../guard";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey, endpointsOf, type JoinKey } from "../keys/join-key";
 import { sentence } from "../problems";
@@ -19,7 +19,7 @@ export function recoveredCluster({
   joinKeys,
   isRebuild,
   isUnfinished,
-}: StateRecovery): Pick<ResourceDefinition<typeof clusterSchema>, "create" | "modifyPlan"> {
+}: StateRecovery): Pick<ClusterOperations, "create" | "modifyPlan"> {
   return {
     // The known certificate shows the command line that this provider recovers.
     modifyPlan: (_context, { planned, prior }) =>

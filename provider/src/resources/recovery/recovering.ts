@@ -4,27 +4,30 @@
  */
 import type { StateRecovery } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
-import type { Resource, ResourceDefinition } from "../../plugin";
 import { reasonOf } from "../../connection";
 import { UnreachableError } from "../../client";
 import { accessOf, persist, withCluster } from "../cluster-client";
-import { clusterResource } from "../cluster/cluster";
-import { nodeResource } from "../node/node";
-import type { ProviderData } from "../provider-data";
+import type { AnyModel, Guard, NodeOperations, Operations } from "../guard";
 import { isPassing, sentence } from "../problems";
 import { deadlineIn } from "../waiting";
 import { answerMs, recoveredCluster } from "./recovered-cluster";
 
-export function recovering(
-  resource: Resource<ProviderData>,
-  recovery: StateRecovery,
-): Resource<ProviderData> {
-  const { definition } = resource;
-  const frozen = { ...definition, update: refuse, delete: refuse };
-  if (resource === clusterResource)
-    return { definition: { ...frozen, ...recoveredCluster(recovery) } };
-  const installs = resource === nodeResource && recovery.isRebuild;
-  return { definition: { ...frozen, create: (installs ? untainted : byReading)(definition) } };
+export function recovering(recovery: StateRecovery): Guard {
+  const frozen = { update: refuse, delete: refuse };
+  return {
+    cluster: () => ({ ...frozen, ...recoveredCluster(recovery) }),
+    node: (inner) => ({
+      ...frozen,
+      create: recovery.isRebuild ? untainted(inner) : byReading(inner),
+    }),
+    thing: (inner) => ({
+      ...frozen,
+      async create(context, plan) {
+        await awaitMaster(plan.cluster, context.signal);
+        return byReading(inner)(context, plan);
+      },
+    }),
+  };
 }
 
 function refuse(): never {
@@ -35,8 +38,8 @@ function refuse(): never {
 }
 
 /** An installation can be repeated, but Terraform would first destroy a node that it knows half. */
-function untainted(definition: ResourceDefinition): ResourceDefinition["create"] {
-  return (context, plan) => definition.create({ ...context, saveState: () => undefined }, plan);
+function untainted(inner: NodeOperations): NodeOperations["create"] {
+  return (context, plan) => inner.create({ ...context, saveState: () => undefined }, plan);
 }
 
 /** For computed attributes of a resource that does not exist, because others may refer to them. */
@@ -46,21 +49,21 @@ const placeholders: Readonly<Record<string, unknown>> = { string: "missing", lis
  * Terraform accepts only the planned values from a create, so the reading supplies just the unknown
  * ones. The next refresh records what differs, and drops what the cluster does not have.
  */
-function byReading(definition: ResourceDefinition): ResourceDefinition["create"] {
+function byReading<State extends AnyModel, Plan>(
+  inner: Operations<State, Plan>,
+): Operations<State, Plan>["create"] {
   return async (context, plan) => {
     const { planned } = context;
-    if (definition.type !== "covey_node")
-      await awaitMaster(String(plan["cluster"]), context.signal);
-    const open = Object.entries(definition.schema.attributes).filter(([name]) =>
+    const open = Object.entries(inner.schema.attributes).filter(([name]) =>
       isUnknown(planned[name]),
     );
     const unset = { ...plan, ...Object.fromEntries(open.map(([name]) => [name, null])) };
-    const found = await definition.read({ ...context, defer: refuse }, unset);
-    const values = open.map(([name, { type }]) => [
+    const found = await inner.read({ ...context, defer: refuse }, unset);
+    const values = open.map(([name, { type }]): [string, unknown] => [
       name,
       found?.[name] ?? placeholders[type.kind] ?? null,
     ]);
-    return { ...plan, ...(Object.fromEntries(values) as typeof plan) };
+    return { ...plan, ...Object.fromEntries(values) };
   };
 }
 

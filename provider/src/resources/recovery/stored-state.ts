@@ -19,6 +19,8 @@ interface State {
   }[];
 }
 
+export type StoredResources = Pick<StoredState, "addressOf" | "hasResources" | "isInAnyStack">;
+
 /** Reads from Terraform's state what Terraform does not tell a provider. */
 export class StoredState {
   readonly #found = new Map<string, readonly SshHost[]>();

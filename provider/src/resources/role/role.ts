@@ -1,4 +1,4 @@
-import { isMissing, type RoleView } from "@covey/agent/contract";
+import { type CallOptions, isMissing, type RoleView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { isUnknown, withProviderData } from "../../plugin";
 import type { OperationContext, Unknown } from "../../plugin";
@@ -45,9 +45,13 @@ export const roleResource = withProviderData<ProviderData>().resource({
  * The list leaves out the roles that the caller may not see, so only a question by name proves a
  * deletion.
  */
-async function findRole(client: CoveyClient, name: string): Promise<RoleView | undefined> {
+async function findRole(
+  client: CoveyClient,
+  name: string,
+  call?: CallOptions,
+): Promise<RoleView | undefined> {
   try {
-    const found = await client.role(name);
+    const found = await client.role(name, call);
     return found.stated ? found : undefined;
   } catch (error) {
     if (isMissing(error)) return undefined;

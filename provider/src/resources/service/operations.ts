@@ -25,7 +25,8 @@ export const service: Declared<ServiceView> = {
   noun: "Service",
   undo: (name) => `DELETE /v1/services/${name} of the cluster's API`,
   // A retired service belongs to no program, so a create takes it over.
-  find: (client, name) => client.findService(name).then((one) => (one?.retired ? undefined : one)),
+  find: (client, name, call) =>
+    client.findService(name, call).then((one) => (one?.retired ? undefined : one)),
   listed: {
     all: async (client, call) => (await client.services(call)).filter((one) => !one.retired),
     nameOf: ({ spec }) => spec.name,

@@ -3,8 +3,9 @@
  * the last, so the cluster is asked whenever no other write is under way. The last write always asks.
  */
 import { breachSentence, thingKey, thingTitle } from "@covey/agent/contract";
-import type { OperationContext, Resource } from "../../plugin";
+import type { ResourceContext } from "../../plugin";
 import { accessOf, withCluster } from "../cluster-client";
+import type { Guard } from "../guard";
 import { sentence } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { deadlineIn } from "../waiting";
@@ -16,33 +17,25 @@ const askedWithinMs = 5000;
 /** `covey what-if` lists the others. */
 const warningsMost = 5;
 
-type Context = OperationContext & { readonly providerData: ProviderData };
+type Context = ResourceContext<ProviderData>;
 
-export function withSurvivalWarning(resource: Resource<ProviderData>): Resource<ProviderData> {
-  const { definition } = resource;
-  const update = definition.update?.bind(definition);
-  if (!update || !watched.includes(definition.type)) return resource;
-  return {
-    definition: {
-      ...definition,
-      create: (context, plan) =>
-        thenWarn(context as Context, plan["cluster"], async () => definition.create(context, plan)),
+export const survivalWarning: Guard = {
+  thing(inner) {
+    if (!watched.includes(inner.type)) return {};
+    return {
+      create: (context, plan) => thenWarn(context, plan.cluster, () => inner.create(context, plan)),
       update: (context, plan, state) =>
-        thenWarn(context as Context, plan["cluster"], async () => update(context, plan, state)),
-    },
-  };
-}
+        thenWarn(context, plan.cluster, () => inner.update(context, plan, state)),
+    };
+  },
+};
 
-async function thenWarn<T>(
-  context: Context,
-  cluster: unknown,
-  write: () => Promise<T>,
-): Promise<T> {
+async function thenWarn<T>(context: Context, cluster: string, write: () => Promise<T>): Promise<T> {
   const part = context.providerData.plan.in(cluster);
   part.writes++;
   const state = await write().finally(() => part.writes--);
   if (part.writes === 0)
-    await warn(context, String(cluster), part.said).catch((error: unknown) =>
+    await warn(context, cluster, part.said).catch((error: unknown) =>
       context.log.debug("the cluster did not judge its survival", { error: String(error) }),
     );
   return state;

@@ -47,7 +47,7 @@ type Named = SurvivalModel & { readonly name: string };
 const setting: DeclaredResource<number, Named> = {
   noun: "Setting",
   undo: () => "DELETE /v1/survival",
-  find: async (client) => (await client.survival()).servers,
+  find: async (client, _name, call) => (await client.survival(call)).servers,
   remove: (client) => client.deleteSurvival(),
   async put(plan, send) {
     const { servers } = plan;

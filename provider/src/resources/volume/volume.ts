@@ -22,8 +22,8 @@ const closeOnStorageWithinMs = 120_000;
 export const volume: DeclaredResource<VolumeView, VolumeModel> = {
   noun: "Volume",
   undo: (name) => `DELETE /v1/volumes/${name} of the cluster's API`,
-  find: (client, name) =>
-    client.findVolume(name).then((view) => (view?.declared ? view : undefined)),
+  find: (client, name, call) =>
+    client.findVolume(name, call).then((view) => (view?.declared ? view : undefined)),
   listed: {
     all: async (client, call) => (await client.volumes(call)).filter((one) => one.declared),
     nameOf: ({ spec }) => spec.name,
