@@ -6,7 +6,7 @@ import type { Connection } from "../../connection";
 import { type Caller, callersOf } from "./traffic";
 import { allKnown } from "../known";
 import { isIpv4 } from "../validators";
-import { askAround } from "./ask-around";
+import { askAround } from "./ask-agents";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 /** What runs counts, and not what the program declares: the nodes close before any service changes. */

@@ -2,7 +2,7 @@
 import { balancerOf, defaultIsolation, scopeKeyOf } from "@covey/agent/contract";
 import type { JobView, OwnersView, ServiceView } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
-import { askAround } from "./ask-around";
+import { askAround } from "./ask-agents";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 type Thing = Pick<(JobView | ServiceView)["spec"], "name" | "scope" | "env">;

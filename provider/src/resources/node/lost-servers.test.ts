@@ -1,5 +1,5 @@
 import type { VolumeView } from "@covey/agent/contract";
-import type { LostServers } from "../plan/lost-servers";
+import type { LostServers } from "../plan/record";
 import { ofData, ofMajority } from "./lost-servers";
 
 const voters = ["n1", "n2", "n3"];

@@ -7,11 +7,11 @@ import type { VolumeMemberView, VolumeView } from "@covey/agent/contract";
 import { isUnknown } from "../../plugin";
 import { decodeJoinKey } from "../keys/join-key";
 import { type Finding, refusal } from "../plan/finding";
-import type { ClusterNow, LostServers } from "../plan/lost-servers";
-import type { PlanRecord } from "../plan/record";
+import type { ClusterNow, LostServers, PlanRecord } from "../plan/record";
 import { type Planned, plannedOf } from "../replacements/planned";
+import { askAgents } from "./ask-agents";
 import type { Context } from "./engine-of";
-import { accessInState, clusterClient, othersOf } from "./node-access";
+import { accessInState, othersOf } from "./node-access";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 /**
@@ -33,13 +33,16 @@ export async function lostServersOf(
   const access = accessInState(state);
   if (!access) return undefined;
   const part = providerData.plan.around(plannedOf("covey_node", state));
-  const client = clusterClient(access, [...othersOf(access), access.api]);
-  const call = { signal: AbortSignal.timeout(providerData.nodeTiming.readMs) };
-  const [members, volumes] = await Promise.all([
-    client.members(call).catch(() => []),
-    client.volumes(call).catch(() => []),
+  // The node's own server may be the one that is gone, so its agent comes last.
+  const asked = {
+    apis: [...othersOf(access), access.api],
+    withinMs: providerData.nodeTiming.readMs,
+  };
+  // Each list counts by itself, because any agent knows the members, but only a master the volumes.
+  const [members = [], volumes = []] = await Promise.all([
+    askAgents(access, asked, (client, call) => client.members(call)),
+    askAgents(access, asked, (client, call) => client.volumes(call)),
   ]);
-  client.close();
   const voters = Object.keys(decodeJoinKey(state.cluster).voters);
   const [replaced, moved, removed] = [new Set<string>(), new Set<string>(), new Set<string>()];
   part.lostServers = { voters, replaced, moved, removed, ...part.lostServers, members, volumes };

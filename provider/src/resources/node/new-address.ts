@@ -2,8 +2,9 @@
 import { type Connection, nodePaths, stopNode } from "../../connection";
 import { present } from "../../plugin";
 import { deadlineIn, pause } from "../waiting";
+import { askAgent } from "./ask-agents";
 import type { Context } from "./engine-of";
-import { accessInState, askAgent, othersOf, ownClient, readAccess } from "./node-access";
+import { accessInState, othersOf, ownClient, readAccess } from "./node-access";
 import type { NodeAccess } from "./node-access";
 import { nameOf, type NodeModel } from "./schema/schema";
 

@@ -1,5 +1,4 @@
 import { CoveyClient } from "../../client";
-import type { AgentView } from "@covey/agent/contract";
 import type { Connection, NodePaths } from "../../connection";
 import { present } from "../../plugin";
 import { isObject } from "../keys/key-text";
@@ -97,36 +96,4 @@ export function clusterClient(
   timeoutMs = 2000,
 ): CoveyClient {
   return new CoveyClient({ endpoints, token, ca, timeoutMs, dial: wayToAgents({ cluster, ca }) });
-}
-
-/** undefined: the agent does not answer, or belongs to another node. */
-export async function askAgent(
-  access: NodeAccess,
-  deadlineMs: number,
-): Promise<AgentView | undefined> {
-  const client = ownClient(access);
-  try {
-    const view = await client.agent({ signal: AbortSignal.timeout(deadlineMs) });
-    return view.node === access.node ? view : undefined;
-  } catch {
-    return undefined;
-  } finally {
-    client.close();
-  }
-}
-
-const askOthersMs = 5000;
-
-/** undefined: no other voter answers, as in a new cluster. */
-export async function consulVersionOfOthers(access: NodeAccess): Promise<string | undefined> {
-  const others = othersOf(access);
-  if (others.length === 0) return undefined;
-  const client = clusterClient(access, others);
-  try {
-    return (await client.agent({ signal: AbortSignal.timeout(askOthersMs) })).consulVersion;
-  } catch {
-    return undefined;
-  } finally {
-    client.close();
-  }
 }

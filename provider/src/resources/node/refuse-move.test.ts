@@ -1,5 +1,5 @@
 import type { VolumeView } from "@covey/agent/contract";
-import type { ClusterNow } from "../plan/lost-servers";
+import type { ClusterNow } from "../plan/record";
 import { harmOf, type Move } from "./refuse-move";
 
 const members: ClusterNow["members"] = [

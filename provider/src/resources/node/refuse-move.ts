@@ -2,7 +2,7 @@ import { isUnknown, PluginError } from "../../plugin";
 import { originOf } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
 import { allKnown } from "../known";
-import type { ClusterNow } from "../plan/lost-servers";
+import type { ClusterNow } from "../plan/record";
 import type { Context } from "./engine-of";
 import { getsNewServer, lostServersOf } from "./lost-servers";
 import { takesAddressInPlace } from "./new-address";

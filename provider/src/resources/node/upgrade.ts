@@ -1,8 +1,9 @@
 /** What a plan checks before it gives a running node another agent. */
 import { explainTooOld, version } from "@covey/agent/contract";
 import { PluginError } from "../../plugin";
+import { askAgent, askOtherVoter } from "./ask-agents";
 import type { Context } from "./engine-of";
-import { accessInState, askAgent, clusterClient, type NodeAccess, othersOf } from "./node-access";
+import { accessInState } from "./node-access";
 import type { NodeModel, NodePlan } from "./schema/schema";
 
 /** @throws PluginError if the node's agent is too old to work beside those of this version */
@@ -19,25 +20,9 @@ export async function checkUpgrade(
   const why = explainTooOld(prior.name, runs);
   if (why === undefined) return;
   // The node was off while the others moved up. Their master refuses it, so it disturbs nobody.
-  if ((await versionOfOthers(access, readMs)) === version) return;
+  if ((await askOtherVoter(access, readMs))?.version === version) return;
   throw new PluginError(
     "The cluster is too old for this upgrade",
     `Nothing was changed, because ${why}.`,
   );
-}
-
-async function versionOfOthers(
-  access: NodeAccess,
-  deadlineMs: number,
-): Promise<string | undefined> {
-  const others = othersOf(access);
-  if (others.length === 0) return undefined;
-  const client = clusterClient(access, others);
-  try {
-    return (await client.agent({ signal: AbortSignal.timeout(deadlineMs) })).version;
-  } catch {
-    return undefined;
-  } finally {
-    client.close();
-  }
 }

@@ -3,13 +3,12 @@
  * is the provider's only memory of a plan. Its entries are keyed by cluster, type and name, because
  * one stack may have several clusters with equal names in them.
  */
-import type { Claim, OwnersView, StatusView } from "@covey/agent/contract";
+import type { Claim, MemberView, OwnersView, StatusView, VolumeView } from "@covey/agent/contract";
 import type { NodeTarget } from "../../connection";
 import { accessOf, isSameAccess } from "../cluster-client";
 import type { AccessKey } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
 import { type Planned, plannedOf } from "../replacements/planned";
-import type { LostServers } from "./lost-servers";
 
 /** A resource that the program declares. `prior` undefined: the plan creates it. */
 export interface Declared extends Planned {
@@ -30,6 +29,22 @@ export interface TunnelEnd {
   /** A trial may take the port on its machine, and none has yet. */
   isUntried: boolean;
   trial?: Promise<unknown>;
+}
+
+export interface ClusterNow {
+  readonly members: readonly Pick<MemberView, "name" | "address" | "status">[];
+  readonly volumes: readonly VolumeView[];
+}
+
+/** The servers that one plan takes from a cluster. */
+export interface LostServers extends ClusterNow {
+  readonly voters: readonly string[];
+  /** Nodes that stay in the program, and get a server that does not exist yet. */
+  readonly replaced: Set<string>;
+  /** Nodes that are installed anew in a known place. Their former server may stay. */
+  readonly moved: Set<string>;
+  /** Nodes that leave the program together with their server. */
+  readonly removed: Set<string>;
 }
 
 /** The part of a plan that is in one cluster. */

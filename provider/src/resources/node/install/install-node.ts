@@ -31,10 +31,13 @@ import { defaultPorts, firewall } from "@covey/agent/contract";
 import { isObject } from "../../keys/key-text";
 import type { AgentBundle } from "../../provider-data";
 import { checkLogDriver } from "../logs";
-import { accessOf, consulVersionOfOthers } from "../node-access";
+import { askOtherVoter } from "../ask-agents";
+import { accessOf } from "../node-access";
 import { agentConfig, certificateRequest } from "./agent-config";
 import type { NodeFacts } from "./agent-config";
 import { refuseMissingAddress } from "./missing-address";
+
+const askOthersMs = 5000;
 
 export interface InstallOptions {
   readonly connection: Connection;
@@ -88,7 +91,8 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
     formerAuthorities: key.formerAuthorities,
   });
   const { consulBinary: configured, programHash: hashOf, fetchConsul: fetch } = options;
-  const runningVersion = () => consulVersionOfOthers(accessOf(facts));
+  const runningVersion = async () =>
+    (await askOtherVoter(accessOf(facts), askOthersMs))?.consulVersion;
   const consul =
     key.consul.mode === "managed"
       ? await findConsul({ connection, paths, configured, hashOf, fetch, runningVersion })

@@ -2,7 +2,8 @@ import { KeyedMutex, reasonOf } from "../../../connection";
 import { PluginError } from "../../../plugin";
 import { describeDuration, pause } from "../../waiting";
 import type { Deadline } from "../../waiting";
-import { askAgent, ownClient } from "../node-access";
+import { askAgent } from "../ask-agents";
+import { ownClient } from "../node-access";
 import type { NodeAccess } from "../node-access";
 
 interface Turn {

@@ -5,7 +5,8 @@ import { drainNode } from "./drain-node";
 import { forgetNode } from "./forget-node";
 import { awaitImagesElsewhere } from "./kept-images";
 import { refuseWithVolumes } from "./kept-volumes";
-import { askAgent, ownClient, readAccess } from "../node-access";
+import { askAgent } from "../ask-agents";
+import { ownClient, readAccess } from "../node-access";
 import type { NodeAccess } from "../node-access";
 import type { Removal } from "./removal";
 
