@@ -8,7 +8,7 @@ import {
 import type { RepositoryView } from "@covey/agent/contract";
 import { type Model, withProviderData } from "../../plugin";
 import { plannedId } from "../declared";
-import { declaredOperations, type DeclaredResource } from "../declared-resource";
+import { singleOperations, type SingleResource } from "../declared-resource";
 import { attributesOf, withMore } from "../defined/attributes";
 import { inputOf, modelOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
@@ -18,6 +18,9 @@ import { digestOf } from "../service/provision-input";
 import { constraintValues } from "../service/rules";
 import { serviceSchema } from "../service/schema";
 import { warnOfNewPassword } from "./password";
+
+/** A cluster has one such setting. */
+const name = "backup";
 
 const defined = attributesOf(fields);
 
@@ -33,15 +36,9 @@ const schema = {
 } as const;
 
 type BackupModel = Model<typeof schema>;
-type Named = BackupModel & { readonly name: string };
-
-/** The shared operations need a name, and the only one of a cluster has none. */
-const name = "backup";
-const named = (model: BackupModel): Named => ({ ...model, name });
-const unnamed = ({ name: _name, ...model }: Named): BackupModel => model;
 
 /** The cluster shows only digests of secrets. One that differs from the state's reads as empty. */
-function refreshed({ spec, digests }: RepositoryView, state: Named): Named {
+function refreshed({ spec, digests }: RepositoryView, state: BackupModel): BackupModel {
   const checked = (secret: string, value: string): string =>
     digests[secret] ===
     digestOf(state.cluster, digestedText(backupJob, secretPurpose.secret(secret), value))
@@ -60,7 +57,7 @@ function refreshed({ spec, digests }: RepositoryView, state: Named): Named {
   };
 }
 
-export const backup: DeclaredResource<RepositoryView, Named> = {
+export const backup: SingleResource<RepositoryView, BackupModel> = {
   noun: "Setting",
   undo: () => "DELETE /v1/backup/repository of the cluster's API",
   find: async (client, _name, call) => (await client.backup(call)).repository,
@@ -75,19 +72,12 @@ export const backup: DeclaredResource<RepositoryView, Named> = {
     join_key: "",
   }),
 };
-const operations = declaredOperations(backup);
 
 /** The resource `covey_backup`. A write is done when the cluster has stored it and has begun a backup. */
 export const backupResource = withProviderData<ProviderData>().resource({
   type: "covey_backup",
   schema,
-  create: (context, plan) => operations.create(context, named(plan)).then(unnamed),
-  read: (context, state) =>
-    operations.read(context, named(state)).then((found) => found && unnamed(found)),
-  update: (context, plan, state) =>
-    operations.update(context, named(plan), named(state)).then(unnamed),
-  delete: (context, state) => operations.delete(context, named(state)),
-  import: (context) => operations.import(context, name).then((found) => found && unnamed(found)),
+  ...singleOperations(name, backup),
 
   modifyPlan({ diagnostics }, { planned, prior }) {
     warnOfNewPassword({ diagnostics }, "the cluster", planned, prior);

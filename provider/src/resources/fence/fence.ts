@@ -6,7 +6,7 @@ import {
 } from "@covey/agent/contract";
 import { attributes, type Model, withProviderData } from "../../plugin";
 import { plannedId } from "../declared";
-import { type DeclaredResource, singleOperations } from "../declared-resource";
+import { clusterOfSetting, singleOperations, type SingleResource } from "../declared-resource";
 import { attributesOf } from "../defined/attributes";
 import { inputOf } from "../defined/convert";
 import { allKnown } from "../known";
@@ -21,11 +21,7 @@ const schema = {
     "Lets the master have a silent node's server powered off by its cloud, and then forget the node, so that standby copies take over. A cluster has one such setting. Let it depend on all nodes, so that a destroy powers nothing off. Import it with the ID `fence`; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
   attributes: {
     id: attributes.string({ computed: true, description: "`CLUSTER/fence`." }),
-    cluster: attributes.string({
-      required: true,
-      sensitive: true,
-      description: "The cluster's `access_key`.",
-    }),
+    cluster: clusterOfSetting,
     ...attributesOf(fenceFields),
   },
 } as const;
@@ -33,7 +29,7 @@ const schema = {
 type FenceModel = Model<typeof schema>;
 type Found = NonNullable<FenceView["settings"]>;
 
-const setting: DeclaredResource<Found, FenceModel & { readonly name: string }> = {
+const setting: SingleResource<Found, FenceModel> = {
   noun: "Setting",
   undo: () => "DELETE /v1/fence",
   find: async (client, _name, call) => (await client.fence(call)).settings,

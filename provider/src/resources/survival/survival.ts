@@ -10,7 +10,7 @@ import { attributes, isUnknown, PluginError, types, withProviderData } from "../
 import type { DeferrableContext, Model, PlanModel } from "../../plugin";
 import { accessOf } from "../cluster-client";
 import { plannedId } from "../declared";
-import { type DeclaredResource, singleOperations } from "../declared-resource";
+import { clusterOfSetting, singleOperations, type SingleResource } from "../declared-resource";
 import { attributesOf } from "../defined/attributes";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
@@ -27,11 +27,7 @@ const schema = {
     "How many servers the cluster must survive. A cluster has one such setting. Let it depend on all nodes, services, jobs and volumes, because its plan judges only the changes that were planned before it. Import it with the ID `survival`; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
   attributes: {
     id: attributes.string({ computed: true, description: "`CLUSTER/survival`." }),
-    cluster: attributes.string({
-      required: true,
-      sensitive: true,
-      description: "The cluster's `access_key`.",
-    }),
+    cluster: clusterOfSetting,
     ...attributesOf(survivalFields),
     nodes: attributes.list(types.string, {
       optional: true,
@@ -42,9 +38,8 @@ const schema = {
 } as const;
 
 type SurvivalModel = Model<typeof schema>;
-type Named = SurvivalModel & { readonly name: string };
 
-const setting: DeclaredResource<number, Named> = {
+const setting: SingleResource<number, SurvivalModel> = {
   noun: "Setting",
   undo: () => "DELETE /v1/survival",
   find: async (client, _name, call) => (await client.survival(call)).servers,
