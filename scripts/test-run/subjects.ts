@@ -121,7 +121,10 @@ export const subjects: readonly Subject[] = [
     tests: "damaged-log majority recover-consul hanging-consul external-consul default-bridge",
   },
   {
-    sources: [...agent("cli/recovery/ cli/backup/"), ...provider("resources/recovery/")],
+    sources: [
+      ...agent("cli/recovery/ cli/backup/ lib/files/terraform-state.ts"),
+      ...provider("resources/recovery/ resources/guard.ts resources/guarded-resources.ts"),
+    ],
     tests: "lost-state lost-state-plain empty-state all-lost",
   },
   {
