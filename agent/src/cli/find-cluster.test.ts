@@ -40,6 +40,23 @@ describe("without a word about it, the cluster is found", () => {
     },
   );
 
+  test.each([
+    [project, `${project}/terraform.tfstate`],
+    [`${project}/cdktf.out/stacks/shop`, `${project}/terraform.shop.tfstate`],
+  ])(
+    "in the workspace that is selected in %s, and never in the default one",
+    async (root, file) => {
+      line.files = {
+        [`${project}/cdktf.json`]: "{}",
+        [file]: line.state("other", nowhere),
+        [`${root}/.terraform/environment`]: "staging",
+      };
+      expect((await line.run("status")).code).toBe(2);
+      line.files[`${root}/terraform.tfstate.d/staging/terraform.tfstate`] = line.state("demo");
+      expect((await line.run("status")).out).toContain("CLUSTER  demo");
+    },
+  );
+
   test("in the configuration of an agent on this machine", async () => {
     line.files = { [node]: line.configuration() };
     expect((await line.run("status")).out).toContain("CLUSTER  demo");

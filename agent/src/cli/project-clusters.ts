@@ -22,7 +22,7 @@ interface ClusterAttributes {
 }
 
 /** Terraform's local state, and that of a CDKTF stack beside its cdktf.json. */
-const stateFile = /^terraform\.(.+\.)?tfstate$/;
+const stateFile = /^terraform\.(?:(.+)\.)?tfstate$/;
 export const stacksFolder = "cdktf.out/stacks";
 export const projectFile = /^cdktf\.json$|\.tf(\.json)?$/;
 
@@ -42,19 +42,24 @@ export function isInProject({ folder }: Terminal, look: Look): boolean {
   );
 }
 
+/** The default workspace's file is found by its name, because a copied project still notes the original's path. */
 function localClusters(folder: string, look: Look): ClusterPlace[] {
-  return look
-    .names(folder)
-    .filter((name) => stateFile.test(name))
-    .map((name) => join(folder, name))
-    .flatMap((file) => clustersIn(look.text(file), file));
+  const selected = rootsOf(folder, look)
+    .map((root) => look.state(root))
+    .filter(({ workspace }) => workspace !== "default");
+  const named = look.names(folder).filter((name) => {
+    const found = stateFile.exec(name);
+    return found && !selected.some(({ stack }) => stack === found[1]);
+  });
+  return [
+    ...named.map((name) => join(folder, name)),
+    ...selected.flatMap(({ file }) => file ?? []),
+  ].flatMap((file) => clustersIn(look.text(file), file));
 }
 
-/** The clusters of a plain Terraform project, and of the stacks in CDKTF's output. */
 function remoteClusters(folder: string, terminal: Terminal, look: Look): ClusterPlace[] {
-  const stacks = join(folder, stacksFolder);
-  return [folder, ...look.names(stacks).map((stack) => join(stacks, stack))]
-    .filter((root) => isRoot(root, look) && look.state(root).file === undefined)
+  return rootsOf(folder, look)
+    .filter((root) => look.state(root).file === undefined)
     .flatMap((root) => {
       try {
         return clustersIn(pullState(root, terminal), root);
@@ -65,9 +70,13 @@ function remoteClusters(folder: string, terminal: Terminal, look: Look): Cluster
     });
 }
 
-/** Whether Terraform runs there. With an absolute TF_DATA_DIR, every folder seems to have the backend. */
-function isRoot(folder: string, look: Look): boolean {
-  return look.names(folder).some((name) => /^\.terraform$|\.(tf|tofu)(\.json)?$/.test(name));
+/** The folders in which Terraform runs: that of a plain project, and those of the stacks in CDKTF's output. */
+function rootsOf(folder: string, look: Look): string[] {
+  const stacks = join(folder, stacksFolder);
+  // With an absolute TF_DATA_DIR, every folder seems to have the backend.
+  return [folder, ...look.names(stacks).map((stack) => join(stacks, stack))].filter((root) =>
+    look.names(root).some((name) => /^\.terraform$|\.(tf|tofu)(\.json)?$/.test(name)),
+  );
 }
 
 function pullState(root: string, { env, outputOf }: Terminal): string {
