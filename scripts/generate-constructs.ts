@@ -46,9 +46,17 @@ async function generateConstructs(target: string): Promise<void> {
       cpSync(join(made, folder, "index.ts"), join(target, folder, "index.ts"));
       adapt(join(target, folder, "index.ts"));
     }
+    copyGrammar(target);
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
+}
+
+/** The constructs are published without the agent's sources, so they cannot import them. */
+function copyGrammar(target: string): void {
+  const source = "agent/src/model/amounts.ts";
+  const copy = `// A copy of ${source}; \`npm run generate\` makes it anew.\n`;
+  writeFileSync(join(target, "amounts.ts"), copy + readFileSync(join(repository, source), "utf8"));
 }
 
 function foldersOf(made: string): string[] {

@@ -132,6 +132,10 @@ describe.each([
     expect([...outcomes].sort()).toEqual(["advised", "read", "refused"]);
   });
 
+  it("refuses a number that is too large to count", () => {
+    expect(() => read(`${"9".repeat(30)}${kind === "size" ? "MiB" : "s"}`)).toThrow("too large");
+  });
+
   it("says what to write for a text that is known only later", () => {
     const { stringValue } = new TerraformVariable(new TerraformStack(new App(), "stack"), "v", {});
     expect(() => read(stringValue)).toThrow(/known only at the deploy; .*variable\.numberValue/);

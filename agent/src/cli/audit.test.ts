@@ -40,7 +40,7 @@ test("a name is never a formula, a second line or a code for the terminal", asyn
 
 test.each([
   [["--since", "1h", "--until", "2h"], "must be earlier than --until"],
-  [["--since", "yesterday"], "It must be a time such as"],
+  [["--since", "yesterday"], "must be a time such as"],
   [["--csv", "--json"], "cannot be used with"],
   [["--after", "7"], "must be the id of an entry"],
 ])("covey audit %j is refused", async (words, message) => {

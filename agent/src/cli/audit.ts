@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import type { AuditEntry, AuditView } from "../contract/audit";
 import type { ApiClient, CallOptions } from "../contract/index";
-import { pointInTime } from "./logs";
+import { pointInTime } from "./flag-values";
 import type { Question } from "./question";
 import { UsageError } from "./usage-error";
 import { printable } from "./table";

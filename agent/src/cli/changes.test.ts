@@ -157,7 +157,7 @@ test("roles set sets all settings of a role, roles shows them, roles unset reset
 
 test.each([
   [["--weight", "0"], "must be a number above zero"],
-  [["--limit", "cpus"], "must be amounts such as cpus=4,memMiB=2048"],
+  [["--limit", "cpus"], "must be amounts such as cpus=4,memory=2GiB"],
 ])("roles set %j is a mistake of the command line", async (options, why) => {
   const { code, error } = await line.run("roles", "set", "eng", ...options);
   expect([code, error]).toEqual([2, expect.stringContaining(why)]);

@@ -94,7 +94,7 @@ describe("a task's output", () => {
 
   test.each([
     ["--tail", "few", /number of lines/],
-    ["--since", "soon", /must be a time such as 10s/],
+    ["--since", "soon", /must be a time such as 30m/],
   ])("logs %s %s is refused", async (option, value, words) => {
     const { code, error } = await line.run("logs", option, value, "web.1");
     expect(code).toBe(2);

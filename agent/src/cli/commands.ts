@@ -9,7 +9,8 @@ import { ApiError, UnreachableError } from "../contract/index";
 import { registerBackups } from "./backup/commands";
 import { addAuditOptions, auditQuestion } from "./audit";
 import { registerCompletion } from "./completion/completion";
-import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
+import { addConnectionOptions, connect, type ConnectionOptions } from "./connection";
+import { durationOption } from "./flag-values";
 import { registerConsole } from "./console";
 import { registerDoctor } from "./doctor/doctor";
 import { comparingClocks } from "./doctor/own-machine";
@@ -233,10 +234,12 @@ const drainMs = 30_000;
 
 function addDrain(command: Command, terminal: Terminal): void {
   addCommonOptions(command)
-    .option(
-      "--deadline <seconds>",
-      "after this time the remaining tasks are killed (default: 30, plus the time to leave DNS)",
-      seconds,
+    .addOption(
+      durationOption(
+        "--deadline",
+        "after this time the remaining tasks are killed (default: 30s, plus the time to leave DNS)",
+        { most: "2h" },
+      ),
     )
     .option("--move-volumes", "first move its volumes to other nodes")
     .action(
@@ -300,11 +303,10 @@ function addMaintenance(
 
 function addCommonOptions(command: Command): Command {
   return addConnectionOptions(command)
-    .option(
-      "--wait <seconds>",
-      "how long to retry while no agent answers or there is no master",
-      seconds,
-      0,
+    .addOption(
+      durationOption("--wait", "how long to retry while no agent answers or there is no master", {
+        preset: "0s",
+      }),
     )
     .option("--json", "print the API's answer as JSON");
 }
@@ -317,7 +319,8 @@ async function answer<T>(
   try {
     const client = connect(options, terminal, question.audience);
     try {
-      const signal = options.wait > 0 ? AbortSignal.timeout(options.wait * 1000) : undefined;
+      const signal =
+        options.wait > 0 ? AbortSignal.timeout(Math.round(options.wait * 1000)) : undefined;
       const given = await question.ask(client, { signal });
       const shown = question.show(given);
       if (typeof shown !== "string") for await (const text of shown) terminal.out(text);

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, Option, type Command } from "commander";
+import { Option, type Command } from "commander";
 import type { Reach } from "../client/exec-connection";
 import { errorMessage } from "../model/error-message";
 import { ApiClient, type SshHost } from "../contract/index";
@@ -13,6 +13,7 @@ import {
 } from "../client/index";
 import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
 import { findCluster, warnOf } from "./find-cluster";
+import { durationOption } from "./flag-values";
 import { followVoters } from "./follow-voters";
 import { Look } from "./look";
 import { lostStates } from "./lost-state";
@@ -50,7 +51,9 @@ export function addConnectionOptions(command: Command): Command {
       "file with the API token (COVEY_TOKEN_FILE, or the token in COVEY_TOKEN)",
     )
     .option("--ca-file <file>", "file with the cluster's CA certificate, PEM (COVEY_CA_FILE)")
-    .option("--timeout <seconds>", "how long one agent may take to answer", seconds, 5);
+    .addOption(
+      durationOption("--timeout", "how long one agent may take to answer", { preset: "5s" }),
+    );
 }
 
 /**
@@ -94,7 +97,7 @@ export function placeOf(
     endpoints: endpoints ?? absent("no agent is named", "--api URL", "COVEY_API", looked),
     token,
     ca: ca ?? absent("there is no CA certificate", "--ca-file FILE", "COVEY_CA_FILE", looked),
-    timeoutMs: options.timeout * 1000,
+    timeoutMs: Math.round(options.timeout * 1000),
     ...routeOf(ssh, terminal),
   };
 }
@@ -185,14 +188,6 @@ function givenPieces(options: ConnectionOptions, { env, readFile }: Terminal): P
     ...(token === undefined ? {} : { token }),
     ...(ca === undefined ? {} : { ca }),
   };
-}
-
-/** A commander argument parser for a number of seconds. */
-export function seconds(text: string): number {
-  const value = Number(text);
-  if (text.trim() === "" || !Number.isFinite(value) || value < 0 || value > 3600)
-    throw new InvalidArgumentError("It must be a number of seconds between 0 and 3600.");
-  return value;
 }
 
 interface Pieces {

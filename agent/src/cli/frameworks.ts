@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { InvalidArgumentError, Option } from "commander";
 import type { FrameworkView, RoleView } from "../contract/index";
+import { amounts } from "./flag-values";
 import { addOffersOptions, offersQuestion } from "./offers";
 import type { Question } from "./question";
 import { cell, table } from "./table";
@@ -49,7 +50,7 @@ function registerRoles(roles: Command, inquire: Inquire): void {
     .addOption(
       new Option(
         "--guarantee <amounts>",
-        "resources reserved for the role, such as cpus=4,memMiB=2048",
+        "resources reserved for the role, such as cpus=4,memory=2GiB",
       )
         .argParser(amounts)
         .default({}, "none"),
@@ -131,16 +132,4 @@ export function aboveZero(text: string): number {
   if (!(value > 0))
     throw new InvalidArgumentError("It must be a number above zero, such as 2 or 0.5.");
   return value;
-}
-
-/** The cluster checks the names of the resources. */
-export function amounts(text: string): Amounts {
-  const pairs = text.split(",").map((part) => {
-    const [kind = "", amount = ""] = part.split("=");
-    const value = Number(amount);
-    if (kind === "" || amount === "" || !(value >= 0))
-      throw new InvalidArgumentError("It must be amounts such as cpus=4,memMiB=2048.");
-    return [kind, value] as const;
-  });
-  return Object.fromEntries(pairs);
 }

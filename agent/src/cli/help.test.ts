@@ -32,6 +32,6 @@ it("shows no default as JSON in the help of any command", () => {
     ...command.commands.flatMap(helps),
   ];
   const defaults = helps(program).flatMap((text) => text.match(/\(default:\s+\S+/g) ?? []);
-  expect(defaults).toContain("(default: 5)");
+  expect(defaults).toContain("(default: 5s)");
   expect(defaults.filter((text) => /[[{]/.test(text))).toEqual([]);
 });

@@ -7,8 +7,10 @@ import {
   type LogsQuery,
   type RunView,
 } from "../contract/index";
+import { momentExamples } from "../contract/text/moments";
 import { servicePattern } from "../model/task/task-names";
 import { endedSince } from "./ended-instances";
+import { pointInTime } from "./flag-values";
 import { runLogs } from "./jobs/run-logs";
 import { LogPages, searchLogs, type SearchOptions, subjectOf } from "./log-search";
 import { SeveralTasks, withTask } from "./one-task";
@@ -32,11 +34,7 @@ export function addLogsOptions(command: Command): Command {
   return addScopeOption(command, "all services of this scope, or its service or job of that name")
     .option("-f, --follow", "keep showing new output until the task ends")
     .option("--tail <lines>", "only the last lines", lines)
-    .option(
-      "--since <time>",
-      "only output since then: 10s, 5m, 2h or 1d ago, or 2026-03-01T12:00:00Z",
-      pointInTime,
-    )
+    .option("--since <time>", `only output since then: ${momentExamples}`, pointInTime)
     .option("--until <time>", "only output before then, in the forms of --since", pointInTime)
     .option(
       "--grep <text>",
@@ -241,19 +239,4 @@ function onlyText(text: string, earlier: string | undefined): string {
 function lines(text: string): number {
   if (/^\d{1,7}$/.test(text)) return Number(text);
   throw new InvalidArgumentError("It must be a number of lines.");
-}
-
-const units: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
-/** Returns the time as ISO 8601. */
-export function pointInTime(text: string): string {
-  const [, amount, unit = ""] = /^(\d{1,6})([smhd])$/.exec(text) ?? [];
-  // Without a year, Date.parse takes "5" or "Jan 3 18:00" for a day in 2001.
-  const dateMs = /(?<!\d)\d{4}(?!\d)/.test(text) && /\D/.test(text) ? Date.parse(text) : NaN;
-  const atMs = amount === undefined ? dateMs : Date.now() - Number(amount) * (units[unit] ?? 0);
-  if (Number.isNaN(atMs))
-    throw new InvalidArgumentError(
-      "It must be a time such as 10s, 5m, 2h, 1d, or 2026-03-01T12:00:00Z.",
-    );
-  return new Date(atMs).toISOString();
 }

@@ -9,7 +9,8 @@ import type { ApiClient, CallOptions, Principal, PrincipalInput, Right } from ".
 import { rights } from "../contract/index";
 import { encodePrincipalKey, tokenWithDigestKey } from "../contract/principal-key";
 import { reachOf } from "./connection";
-import { aboveZero, amounts, amountsOf } from "./frameworks";
+import { amounts } from "./flag-values";
+import { aboveZero, amountsOf } from "./frameworks";
 import { leftBy, showLeft } from "./left-by";
 import type { Question } from "./question";
 import { cell, table } from "./table";
@@ -126,7 +127,7 @@ function addSet(command: Command, inquire: Inquire): void {
     )
     .option(
       "--quota <amounts>",
-      "with --scopes: the most that they reserve together, such as cpus=4,memMiB=8192",
+      "with --scopes: the most that they reserve together, such as cpus=4,memory=8GiB",
       amounts,
     )
     .option("--rate <number>", "the most calls a second to each agent", aboveZero)

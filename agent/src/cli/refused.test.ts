@@ -58,7 +58,7 @@ describe("a wrong command line: 2", () => {
     [["stauts"], /unknown command 'stauts'.*Did you mean status/s],
     [["why"], /missing required argument 'name'/],
     [["status", "--jsn"], /unknown option '--jsn'/],
-    [["drain", "n1", "--deadline", "soon"], /must be a number of seconds/],
+    [["drain", "n1", "--deadline", "soon"], /must be a number and its unit, such as "30s"/],
     [["status", "--token-file", "/nowhere"], /token file '\/nowhere' cannot be read/],
     [["status", "--token-file", "/empty"], /token file '\/empty' is empty/],
     [["status", "--ca-file", "/empty"], /CA file '\/empty' is empty/],

@@ -7,7 +7,7 @@ import {
   type CallOptions,
   type NodeView,
 } from "../contract/index";
-import { seconds } from "./connection";
+import { durationOption } from "./flag-values";
 import type { Question } from "./question";
 
 type Inquire = (command: Command, question: () => Question<Vacated>) => void;
@@ -28,17 +28,16 @@ const pollMs = 250;
 
 /** `covey vacate`: the first step of a machine's shutdown, which the machine runs for itself. */
 export function registerVacate(vacate: Command, inquire: Inquire): void {
-  vacate.option(
-    "--deadline <seconds>",
-    "give up after this time, even if tasks are left",
-    seconds,
-    60,
+  vacate.addOption(
+    durationOption("--deadline", "give up after this time, even if tasks are left", {
+      preset: "1m",
+    }),
   );
   inquire(vacate, () => {
     const { deadline } = vacate.opts<{ readonly deadline: number }>();
     return {
       audience: "this agent",
-      ask: (client, call) => giveUpTasks(client, deadline * 1000, call),
+      ask: (client, call) => giveUpTasks(client, Math.round(deadline * 1000), call),
       show: ({ node, tasks }) =>
         `${node} takes no tasks until its agent restarts; ${tasks === 0 ? "none is" : `${tasks} are`} left\n`,
     };

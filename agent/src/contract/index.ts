@@ -191,7 +191,7 @@ export type {
 } from "./job";
 export { leadingNameOf } from "../model/task/task";
 export { jobInputFields } from "../model/job";
-export { localTime, readLocalTime } from "../lib/calendar/local-time";
+export { localTime } from "../lib/calendar/local-time";
 export { next, nextTimes, progressOf, scheduleProblem } from "../lib/calendar/schedule";
 export { compactTime, formatTime, parseTime } from "../lib/calendar/time";
 export { otherReadings, scheduleInWords } from "../lib/calendar/words";

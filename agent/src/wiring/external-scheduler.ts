@@ -11,6 +11,7 @@ import {
   lastingReach,
   type ConnectionOptions,
 } from "../cli/connection";
+import { durationOption } from "../cli/flag-values";
 import { processTerminal } from "../cli/terminal";
 import type { ServiceView } from "../contract/index";
 import { sameSpec } from "../frameworks/services/versions/version";
@@ -21,7 +22,7 @@ import type { Services, ServicesFile } from "./services-file";
 interface SchedulerOptions extends ConnectionOptions {
   readonly name: string;
   readonly role: string;
-  readonly failover: string;
+  readonly failover: number;
 }
 
 /** How often the file and the state of its services are checked. */
@@ -38,10 +39,12 @@ export function registerScheduler(program: Command): void {
       "the framework's id, by which it finds its tasks after a restart",
     )
     .option("--role <role>", "the role whose share of the cluster it uses", "*")
-    .option(
-      "--failover <seconds>",
-      "how long its tasks keep running while the framework is disconnected",
-      "604800",
+    .addOption(
+      durationOption(
+        "--failover",
+        "how long its tasks keep running while the framework is disconnected",
+        { preset: "7d", most: "36500d" },
+      ),
     );
   addConnectionOptions(command).action((file: string, options: SchedulerOptions) =>
     runScheduler(file, options),
@@ -75,7 +78,7 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
     },
     { ...servicesFramework, begin: (host) => new ServicesFramework(host) },
   );
-  const info = frameworkInfo({ ...options, failoverSeconds: Number(options.failover) });
+  const info = frameworkInfo({ ...options, failoverSeconds: options.failover });
   const link = new SchedulerLink(
     { clock, log, http: new SchedulerHttp(reach) },
     { endpoints, framework: info },

@@ -111,8 +111,11 @@ describe("covey backfill", () => {
   });
 
   test.each([
-    [["--from", "yesterday"], /--from 'yesterday' is no time: write it as 2026-01-01, /],
-    [["--from", "2026-01-01", "--to", "2026-02-30"], /--to '2026-02-30' is no time/],
+    [["--from", "yesterday"], /--from is "yesterday", but must be a time such as 30m, /],
+    [
+      ["--from", "2026-01-01", "--to", "2026-02-30"],
+      /--to is "2026-02-30", but the calendar has no day/,
+    ],
     [[], /--from/],
   ])("refuses %j", async (options, words) => {
     const { code, error } = await line.run("backfill", "ingest", ...options);

@@ -1,5 +1,6 @@
 import { Option, type Command } from "commander";
-import { formatTime, readLocalTime, type ApiClient, type CallOptions } from "../../contract/index";
+import { formatTime, type ApiClient, type CallOptions } from "../../contract/index";
+import { momentExamples, readMoment } from "../../contract/text/moments";
 import type { Question } from "../question";
 import { addScopeOption, scopedList } from "../scopes";
 import { UsageError } from "../usage-error";
@@ -52,14 +53,12 @@ function addPause(jobs: Command, inquire: Inquire): void {
   }));
 }
 
-const timesTaken = "2026-01-01, 2026-01-01T02:00 or 2026-01-01T02:00+01:00";
-
 function addBackfill(command: Command, inquire: Inquire): void {
   command
     .addOption(
       new Option(
         "--from <time>",
-        `the first time, in the job's zone unless it has an offset: ${timesTaken}`,
+        `the first time, in the job's zone unless it has an offset: ${momentExamples}`,
       ).makeOptionMandatory(),
     )
     .option("--to <time>", "the end of the range, which is not part of it; default: now");
@@ -82,7 +81,7 @@ async function zoneOf(job: string, client: ApiClient, call: CallOptions): Promis
 }
 
 function timeOf(option: string, text: string, timeZone: string): number {
-  const ms = readLocalTime(text, timeZone);
-  if (ms !== undefined) return ms;
-  throw new UsageError(`${option} '${text}' is no time: write it as ${timesTaken}`);
+  const reading = readMoment(text, { nowMs: Date.now(), timeZone });
+  if ("value" in reading) return reading.value;
+  throw new UsageError(`${option} is ${JSON.stringify(text)}, ${reading.flaw}`);
 }

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { errorMessage } from "../../contract/index";
-import { addConnectionOptions, seconds } from "../connection";
+import { addConnectionOptions } from "../connection";
+import { durationOption } from "../flag-values";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
 import { type SiteOptions, withSite } from "./real-site";
@@ -21,7 +22,11 @@ export function registerPower(add: (name: string, text: string) => Command, worl
   withOptions(
     add("reboot [node...]", "reboot the machines in turn, each when the cluster is whole"),
   )
-    .option("--deadline <seconds>", "how long runs of jobs may go on before they stop", seconds, 60)
+    .addOption(
+      durationOption("--deadline", "how long runs of jobs may go on before they stop", {
+        preset: "1m",
+      }),
+    )
     .option(
       "--ignore <name>",
       "do not wait for this service, volume or node; repeatable",
@@ -34,7 +39,7 @@ export function registerPower(add: (name: string, text: string) => Command, worl
     .option("--again", "also reboot the machines that an unfinished run has rebooted")
     .action((nodes: string[], options: RebootOptions) => {
       const { ignore: ignored = [], again = false, update = false, deadline } = options;
-      const wish = { nodes, ignored, again, update, deadlineMs: deadline * 1000 };
+      const wish = { nodes, ignored, again, update, deadlineMs: Math.round(deadline * 1000) };
       return run(options, world, (site) => reboot(site, wish));
     });
   withOptions(
@@ -53,7 +58,7 @@ function collected(name: string, before?: string[]): string[] {
 function withOptions(command: Command): Command {
   return addConnectionOptions(command)
     .option("--yes", "do not ask")
-    .option("--max-wait <seconds>", "how long one step may take", seconds, 900);
+    .addOption(durationOption("--max-wait", "how long one step may take", { preset: "15m" }));
 }
 
 async function run(
