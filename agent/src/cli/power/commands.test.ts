@@ -54,5 +54,5 @@ describe.each(["reboot", "shutdown"])("covey %s", (command) => {
 it("refuses an unknown node, and a wait beyond the drain's deadline", async () => {
   inProject();
   expect((await line.run("reboot", "n9")).error).toContain("there is no node 'n9'");
-  expect((await line.run("reboot", "--max-wait", "3600")).error).toContain("at most 3000");
+  expect((await line.run("reboot", "--max-wait", "3600")).error).toContain("at most 50m");
 });

@@ -58,7 +58,12 @@ function collected(name: string, before?: string[]): string[] {
 function withOptions(command: Command): Command {
   return addConnectionOptions(command)
     .option("--yes", "do not ask")
-    .addOption(durationOption("--max-wait", "how long one step may take", { preset: "15m" }));
+    .addOption(
+      durationOption("--max-wait", "how long one step may take", {
+        preset: "15m",
+        most: `${maxWaitMostMs / 60_000}m`,
+      }),
+    );
 }
 
 async function run(
@@ -68,10 +73,6 @@ async function run(
 ): Promise<void> {
   const { terminal, fail } = world;
   try {
-    if (options.maxWait * 1000 > maxWaitMostMs)
-      throw new UsageError(
-        `--max-wait is ${options.maxWait}, must be at most ${maxWaitMostMs / 1000}`,
-      );
     await withSite(options, world, work);
   } catch (error) {
     if (error instanceof UsageError) fail(error, terminal);
