@@ -97,20 +97,20 @@ test.each([
   expect([seen.shown.length, seen.shown.slice(-4), seen.told]).toEqual([2_000_003, "xend", []]);
 });
 
-test.each(["two\nthree\n", "3\n"])(
-  "output whose start the node has dropped is not continued: %j",
-  async (again) => {
-    const seen = await follow(
-      {
-        looks: [ended],
-        streams: [["one\n", new Error("aborted")], [again]],
-      },
-      60_000,
-    );
-    expect(seen).toMatchObject({
-      shown: "one\n",
-      told: [expect.stringContaining("does not continue")],
-    });
+const broken = new Error("aborted");
+const gap: unknown = expect.stringContaining("attempt 1 may have a gap here");
+
+test.each([
+  ["a longer rest", [["one\n", broken], ["two\nthree\n"]], "one\nlast\n"],
+  ["a shorter rest", [["one\n", broken], ["3\n"]], "one\nlast\n"],
+  ["a stall", [["one\n", new Promise<never>(() => undefined)], ["3\n"]], "one\nlast\n"],
+  ["a break amid a line", [["one\ntw", broken], ["3\n"]], "one\ntw\nlast\n"],
+])(
+  "output whose start the node has dropped names the gap and reaches its last line: %s",
+  async (_case, before, shown) => {
+    const seen = await follow({ looks: [ended], streams: [...before, ["last\n"]] }, 60_000);
+    expect(seen).toMatchObject({ shown, told: [gap] });
+    expect(seen.queries.map(({ tail }) => tail)).toEqual([undefined, undefined, 1000]);
   },
 );
 

@@ -163,6 +163,7 @@ export class RunFollower {
         againMs: this.waits.againMs,
         stalledMs: this.waits.stalledMs,
         query: { ...this.listener.query, stream },
+        tell: (sentence) => this.listener.tell(sentence),
         show: (data) => show(lines ? Buffer.from(lines.add(data)) : data),
       });
     } catch (error) {

@@ -22,6 +22,7 @@ test.each([
     { logs },
     {
       ...{ ...waits, attempt: sampleAttempt("t.1"), query, progress },
+      tell: (sentence) => void shown.push(sentence),
       hasEnded: () => Date.now() > endMs,
       show: (data) => Promise.resolve(void shown.push(String(data))),
     },

@@ -23,10 +23,14 @@ interface Heard {
   readonly stalledMs: number;
   /** Resolves when more can be taken. */
   readonly show: (data: Uint8Array) => Promise<void>;
+  /** Takes a sentence for people. */
+  readonly tell: (sentence: string) => void;
 }
 
 /** A change of master takes less. */
 const answerMs = 15_000;
+/** A tail is cheap, so it arrives also from a node that is too busy for the whole log. */
+const linesAfterGap = 1000;
 
 export function attemptName({ part, number }: AttemptView): string {
   return part === undefined ? `attempt ${number}` : `${part}, attempt ${number}`;
@@ -42,15 +46,16 @@ export function whyNoOutput(attempt: AttemptView, error: unknown): string | unde
 }
 
 /**
- * Shows an attempt's output from its start to its end, also across broken connections. Throws when
- * the rest cannot be had.
+ * Shows an attempt's output from its start to its end, also across broken connections. Where the
+ * node has dropped what was to come next, it names the gap and goes on. Throws when the rest cannot
+ * be had.
  */
 export async function hearAttempt(client: Pick<ApiClient, "logs">, heard: Heard): Promise<void> {
-  const { attempt, query, hasEnded, left, againMs, show } = heard;
-  const shown = new Shown();
+  const { attempt, hasEnded, left, againMs, show, tell } = heard;
+  let [shown, query] = [new Shown(), heard.query];
   for (;;) {
-    // A tail begins elsewhere at each read, so it cannot be continued.
-    const isLast = hasEnded() || query.tail !== undefined;
+    // The caller's tail begins elsewhere at each read, so it cannot be continued.
+    const isLast = hasEnded() || heard.query.tail !== undefined;
     try {
       const call = { signal: timeLimit(answerMs, left) };
       const stream = await client.logs(attempt.task, { ...query, follow: true }, call);
@@ -58,20 +63,23 @@ export async function hearAttempt(client: Pick<ApiClient, "logs">, heard: Heard)
         await show(data);
       return;
     } catch (error) {
-      if (isLast || error instanceof NoContinuation) throw error;
-      await sleep(againMs, undefined, { signal: left });
+      if (error instanceof NoContinuation) {
+        if (shown.endsAmidLine) await show(Buffer.from("\n"));
+        tell(
+          `the output of ${attemptName(attempt)} may have a gap here: the reading was interrupted, and the cluster keeps only the log's end. Its last ${linesAfterGap} lines follow, and may repeat some from above`,
+        );
+        [shown, query] = [new Shown(), { ...query, tail: linesAfterGap }];
+      } else if (isLast) throw error;
+      else await sleep(againMs, undefined, { signal: left });
     }
   }
 }
 
-class NoContinuation extends Error {
-  constructor() {
-    super("the connection broke, and the output that is kept does not continue what was shown");
-  }
-}
+class NoContinuation extends Error {}
 
 /** The output so far. After a break the output is read again from its start. */
 class Shown {
+  endsAmidLine = false;
   #bytes = 0;
   readonly #hash = createHash("sha256");
 
@@ -89,7 +97,9 @@ class Shown {
       const fresh = data.subarray(repeated.length);
       this.#bytes += fresh.length;
       this.#hash.update(fresh);
-      if (fresh.length > 0) yield fresh;
+      if (fresh.length === 0) continue;
+      this.endsAmidLine = fresh.at(-1) !== 10;
+      yield fresh;
     }
     if (left > 0) throw new NoContinuation();
   }
