@@ -168,10 +168,13 @@ export function lastingReach(
   return { reach, stop: followVoters(endpoints, { client: clientOf(reach), findAgain }) };
 }
 
+/** A new master needs less to read its store and to hear from the agents. */
+const recoveryMs = 20_000;
+
 /** Throws UsageError if an endpoint is not an https URL. */
 export function clientOf({ ca, route, ...reach }: Reach): ApiClient {
   try {
-    return new ApiClient({ ...reach, exchange: httpsExchange(ca, route) });
+    return new ApiClient({ ...reach, recoveryMs, exchange: httpsExchange(ca, route) });
   } catch (cause) {
     throw new UsageError(errorMessage(cause), { cause });
   }

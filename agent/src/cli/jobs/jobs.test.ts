@@ -1,5 +1,6 @@
 import { CommandLine } from "../../../test/benches/command-line";
 import { sampleAttempt, sampleJob, sampleRun } from "../../../test/samples/jobs";
+import { ControlError } from "../../ports/control";
 
 const hourMs = 3_600_000;
 let line: CommandLine;
@@ -134,4 +135,14 @@ test("covey retry and covey stop name the run", async () => {
     code: 1,
     error: expect.stringContaining("job 'ingest' has no run 'r9'") as string,
   });
+});
+
+test("a command waits for a new master that is still reading its store", async () => {
+  line.fake.jobs.views = [sampleJob("nightly")];
+  let refusals = 1;
+  line.fake.jobs.onCall = () => {
+    if (refusals-- > 0) throw new ControlError("recovering", "it is still reading the store");
+  };
+  expect(await line.run("jobs", "pause", "nightly")).toMatchObject({ code: 0, error: "" });
+  expect(refusals).toBeLessThan(0);
 });

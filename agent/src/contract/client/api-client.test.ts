@@ -65,3 +65,44 @@ it.each<[string, () => Promise<unknown>, object]>([
   const [method, path] = line.split(" ");
   expect(sent.mock.calls).toMatchObject([[{ method, path, ...traits }, call.signal]]);
 });
+
+describe("a client that waits for a new master", () => {
+  /** Refuses `times` requests with this code, and answers the next. */
+  function refusing(code: string, times: number) {
+    const seen = { requests: 0, pausedMs: 0 };
+    const send: Exchange["send"] = () => {
+      const isRefused = seen.requests++ < times;
+      const body = Readable.from([Buffer.from(JSON.stringify({ code, detail: code }))]);
+      const status = isRefused ? 503 : 200;
+      return Promise.resolve({ status, location: undefined, retryAfter: undefined, body });
+    };
+    const pause = (ms: number) => Promise.resolve(void (seen.pausedMs += ms));
+    const options = { endpoints, token: "t", timeoutMs: 60_000, recoveryMs: 20_000 };
+    return { seen, own: new ApiClient({ ...options, exchange: { ...exchange, send, pause } }) };
+  }
+
+  it.each<[string, (own: ApiClient) => Promise<unknown>]>([
+    ["a question", (own) => own.tasks()],
+    ["a change", (own) => own.putRole(role)],
+    ["a change that must not happen twice", (own) => own.rotateKeys()],
+  ])("gets the answer to %s without a deadline", async (_kind, ask) => {
+    const { own, seen } = refusing("recovering", 3);
+    await ask(own);
+    expect(seen.requests).toBe(4);
+  });
+
+  it("gives up with the master's words", async () => {
+    const { own, seen } = refusing("recovering", Infinity);
+    await expect(own.tasks()).rejects.toThrow("refused: recovering");
+    expect(Math.floor(seen.pausedMs / 10_000)).toBe(2);
+  });
+
+  it.each(["no-master", "store-unavailable"])(
+    "reports %s at once, as it may last",
+    async (code) => {
+      const { own, seen } = refusing(code, 1);
+      await expect(own.tasks()).rejects.toThrow(code);
+      expect(seen.requests).toBe(1);
+    },
+  );
+});

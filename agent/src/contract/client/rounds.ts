@@ -16,6 +16,7 @@ export interface RoundsOptions {
   readonly token: string;
   readonly exchange: Exchange;
   readonly timeoutMs: number;
+  readonly recoveryMs?: number | undefined;
 }
 
 const retries = { firstMs: 100, maxMs: 2000 };
@@ -53,15 +54,21 @@ export class Rounds {
 
   async #inRounds(call: Call, deadline: AbortSignal | undefined): Promise<unknown> {
     let earlier: Error | undefined;
+    let patienceMs = this.#options.recoveryMs ?? 0;
     for (let round = 0; ; round++) {
       const failed = await this.#round(call, deadline);
       if (failed.kind === "done") return failed.value;
       const error = failed.error;
-      if (deadline === undefined || call.once || !failed.again) throw error;
-      // A round that the deadline has cut short explains less than the whole one before it.
-      if (deadline.aborted) throw error instanceof ApiError ? error : (earlier ?? error);
+      const pauseMs = Math.min(
+        Math.max(backOffMs(retries, round), failed.retryAfterMs),
+        retries.maxMs,
+      );
+      const isAwaited = patienceMs > 0 && isRecovering(error);
+      if (!isAwaited && (deadline === undefined || call.once || !failed.again)) throw error;
+      patienceMs -= pauseMs;
+      if (deadline?.aborted) throw clearer(error, earlier);
       earlier = error;
-      await this.#pause(Math.max(backOffMs(retries, round), failed.retryAfterMs), deadline, error);
+      await this.#pause(pauseMs, deadline, error);
     }
   }
 
@@ -123,13 +130,23 @@ export class Rounds {
     };
   }
 
-  async #pause(delayMs: number, deadline: AbortSignal, error: Error): Promise<void> {
+  async #pause(delayMs: number, deadline: AbortSignal | undefined, error: Error): Promise<void> {
     try {
-      await this.#options.exchange.pause(Math.min(delayMs, retries.maxMs), deadline);
+      await this.#options.exchange.pause(delayMs, deadline ?? new AbortController().signal);
     } catch {
       throw error;
     }
   }
+}
+
+/** A new master has done nothing with the request, so even one that must not be sent twice may be. */
+function isRecovering(error: Error): boolean {
+  return error instanceof ApiError && error.problem.code === "recovering";
+}
+
+/** A round that the deadline has cut short explains less than the whole one before it. */
+function clearer(error: Error, earlier: Error | undefined): Error {
+  return error instanceof ApiError ? error : (earlier ?? error);
 }
 
 function reasonOf(error: unknown, asked: readonly string[]): string {

@@ -18,6 +18,8 @@ export interface ApiClientOptions {
   readonly exchange: Exchange;
   /** For one request to one agent. */
   readonly timeoutMs: number;
+  /** How long a call without a deadline waits for a new master that is still reading its state. @default 0 */
+  readonly recoveryMs?: number | undefined;
 }
 
 export interface CallOptions {
