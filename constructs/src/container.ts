@@ -114,13 +114,13 @@ export function containerConfig(title: string, options: ContainerOptions): Servi
     ...(capAdd && { capAdd: capabilities(capAdd) }),
     ...(capDrop && { capDrop: capabilities(capDrop) }),
     ...(stopSignal !== undefined && { stopSignal: withoutPrefix("SIG", stopSignal) }),
-    ...(devices && { devices: listOf(devices) }),
-    ...(dnsSearch && { dnsSearch: listOf(dnsSearch) }),
-    ...(entrypoint && { entrypoint: listOf(entrypoint) }),
+    ...(devices && { devices: listOf("devices", devices) }),
+    ...(dnsSearch && { dnsSearch: listOf("dnsSearch", dnsSearch) }),
+    ...(entrypoint && { entrypoint: listOf("entrypoint", entrypoint) }),
     ...(ulimits && { ulimits: itemsOf(ulimits) }),
     ...mapsConfig({ extraHosts, sysctls }),
     ...(shm && { shmMib: shm.toMebibytes() }),
-    ...(aliases && { aliases: listOf(aliases) }),
+    ...(aliases && { aliases: listOf("aliases", aliases) }),
     ...tmpfsConfig(title, { tmpfs, tmpfsOptions }),
     ...(volumes && { volumes: itemsOf(volumes) }),
     ...outputConfig({ logs, logDriver }),
@@ -141,7 +141,7 @@ function tmpfsConfig(
     tmpfs: Object.entries(tmpfs).map(([path, size]) => ({
       path,
       sizeMib: size.toMebibytes(),
-      ...(tmpfsOptions[path] && { options: listOf(tmpfsOptions[path]) }),
+      ...(tmpfsOptions[path] && { options: listOf(`tmpfsOptions["${path}"]`, tmpfsOptions[path]) }),
     })),
   };
 }

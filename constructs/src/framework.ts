@@ -51,7 +51,7 @@ export class Framework extends Construct {
   constructor(scope: Construct, id: string, config: FrameworkConfig) {
     super(scope, id);
     this.name = config.name;
-    this.roles = listOf(config.roles ?? [this.name]);
+    this.roles = listOf("roles", config.roles ?? [this.name]);
     const { callsPerSecond } = config;
     if (this.roles.length === 0)
       throw new RangeError(`framework '${this.name}': roles is empty, at least one is needed`);
@@ -66,7 +66,7 @@ export class Framework extends Construct {
     const framework = {
       name: this.name,
       cluster: config.accessKey,
-      roles: listOf(this.roles),
+      roles: listOf("roles", this.roles),
       ...(callsPerSecond !== undefined && { rate: { callsPerSecond } }),
       ...given(config, "commandImage", "mayEscape"),
     };

@@ -97,7 +97,11 @@ export class Health {
     options: Written<CommandHealthOptions, Text> = {},
   ): Health {
     if (words.length === 0) throw new Error("Health.command([]): must say what is run");
-    return new Health("command", { command: listOf(words) }, checkedTimes(options));
+    return new Health(
+      "command",
+      { command: listOf("Health.command", words) },
+      checkedTimes(options),
+    );
   }
 }
 

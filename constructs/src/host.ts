@@ -134,7 +134,7 @@ export class Host {
       ...(subnet === undefined ? {} : { subnet }),
       ...(cpus === undefined ? {} : { cpus }),
       ...(memory === undefined ? {} : { memoryMib: memory.toMebibytes() }),
-      ...(images === undefined ? {} : { images: listOf(images) }),
+      ...(images === undefined ? {} : { images: listOf("images", images) }),
       ...(ssh === undefined ? {} : { ssh: wayOf(`Host.docker('${engine ?? ""}')`, ssh) }),
       ...tls,
     };

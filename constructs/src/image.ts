@@ -112,7 +112,7 @@ export class BuiltImage extends Construct {
       ...given(options, "dockerfile", "target", "builder", "revision"),
       ...(args && { args: mapOf(args) }),
       ...(secrets && { secrets: mapOf(secrets) }),
-      ...(platforms && { platforms: listOf(platforms) }),
+      ...(platforms && { platforms: listOf("platforms", platforms) }),
     };
     this.resource = new ImageResource(this, "resource", readable(`image '${name}'`, config));
   }

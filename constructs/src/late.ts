@@ -54,9 +54,17 @@ export function product(amount: number, factor: number): number {
   return isLate(amount) ? Token.asNumber(Op.mul(amount, factor)) : amount * factor;
 }
 
-/** A copy of the list; empty if there is none. */
-export function listOf<T>(values: readonly T[] = []): T[] {
-  return whenKnown(values, (known) => [...known]);
+/**
+ * A copy of the list; empty if there is none.
+ * @throws TypeError for a text, which a program without a type check may give, and which would fall into letters
+ */
+export function listOf<T>(prop: string, values: readonly T[] = []): T[] {
+  return whenKnown(values, (known) => {
+    if (typeof known === "object") return [...known];
+    throw new TypeError(
+      `${prop} is ${JSON.stringify(known)}, but must be a list: put its items in brackets, as in ["one"] or ["one", "two"]`,
+    );
+  });
 }
 
 /** A copy of the map; empty if there is none. */

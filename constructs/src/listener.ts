@@ -118,7 +118,10 @@ export function listenerConfig(
     ...given(listener, "mode", "loopback", "balance", "tls", "http2", "acceptProxy", "sendProxy"),
     ...given(listener as HttpListener, "sticky", "gzip", "stripAuthorization", ...guards),
     ...(trustProxy && {
-      trustProxy: whenKnown(trustProxy, (known) => ({ ...known, from: listOf(known.from) })),
+      trustProxy: whenKnown(trustProxy, (known) => ({
+        ...known,
+        from: listOf("trustProxy.from", known.from),
+      })),
     }),
     ...(service !== undefined && { service: targetOf(where, service, listener) }),
     ...(holdsAny(rules) && {

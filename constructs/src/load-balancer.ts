@@ -226,7 +226,7 @@ export class LoadBalancer extends Construct {
     this.name = checkedName("load balancer", config.name);
     this.instances = config.instances ?? 1;
     this.everywhere = (config.everywhere ?? false) as boolean;
-    this.listeners = listOf(config.listeners);
+    this.listeners = listOf("listeners", config.listeners);
     this.#https = config.https === false ? undefined : config.https;
     checkInstances(this.name, config);
     checkPorts(this.name, config);
@@ -293,9 +293,9 @@ export class LoadBalancer extends Construct {
   }
 
   get #domain(): string {
-    const domains = listOf(this.#https?.domains);
+    const domains = listOf("https.domains", this.#https?.domains);
     if (isLate(domains)) return Token.asString(Fn.element(domains, 0));
-    const own = listOf(this.#https?.certificates);
+    const own = listOf("https.certificates", this.#https?.certificates);
     const texts = isLate(own) ? [] : own.map(({ certificate }) => certificate);
     return domains.find((one) => !one.startsWith("*")) ?? certifiedHost(texts, this.hostname);
   }

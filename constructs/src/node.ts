@@ -187,7 +187,9 @@ export class Node extends Construct {
       address: this.address,
       ...machineConfig(this),
       ...props.host.connection,
-      ...(props.publicAddresses && { publicAddresses: listOf(props.publicAddresses) }),
+      ...(props.publicAddresses && {
+        publicAddresses: listOf("publicAddresses", props.publicAddresses),
+      }),
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
       ...logsConfig(props),
@@ -260,7 +262,7 @@ function resourcesOf(node: string, resources: NodeResources): NodeResourcesConfi
     ...(memory === undefined ? {} : { memoryMib: memory.toMebibytes() }),
     ...(disk === undefined ? {} : { diskMib: disk.toMebibytes() }),
     ...(ports === undefined ? {} : { ports }),
-    ...(gpus === undefined ? {} : { gpus: listOf(gpus) }),
+    ...(gpus === undefined ? {} : { gpus: listOf("gpus", gpus) }),
     ...(sets === undefined ? {} : { sets: copyOf(sets) }),
   };
 }
@@ -288,7 +290,7 @@ function reservedOf(node: string, part: NodeReservation): NodeResourcesReserved 
 
 function copyOf(sets: ItemSets): Record<string, string[]> {
   return whenKnown(sets, (known) =>
-    Object.fromEntries(Object.entries(known).map(([name, items]) => [name, listOf(items)])),
+    Object.fromEntries(Object.entries(known).map(([name, items]) => [name, listOf(name, items)])),
   );
 }
 
@@ -314,7 +316,7 @@ function firewallConfig({ firewall }: NodeProps): { firewall?: NodeFirewall } {
   const { allow = [] } = firewall;
   return {
     firewall: {
-      ...(holdsAny(allow) && { allow: listOf(allow) }),
+      ...(holdsAny(allow) && { allow: listOf("allow", allow) }),
       ...given(firewall, "closeAnyway"),
     },
   };

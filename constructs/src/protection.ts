@@ -75,5 +75,5 @@ function refuseLate(cluster: string, props: ProtectionProps): void {
 
 function firewallOf(firewall: Firewall): Firewall {
   const { allow } = firewall;
-  return { ...(allow && { allow: listOf(allow) }), ...given(firewall, "closeAnyway") };
+  return { ...(allow && { allow: listOf("allow", allow) }), ...given(firewall, "closeAnyway") };
 }

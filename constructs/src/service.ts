@@ -266,7 +266,7 @@ export class Service extends Workload implements Linkable {
     this.everywhere = (config.everywhere ?? false) as boolean;
     this.instances = atLeast(this.title, "instances", config.instances ?? 1, 0);
     this.scale = config.scale;
-    this.tags = listOf(config.tags);
+    this.tags = listOf("tags", config.tags);
     this.exclusive = (config.exclusive ?? false) as boolean;
     this.health = config.health;
     this.readiness = config.readiness === false ? undefined : config.readiness;
@@ -332,7 +332,7 @@ export class Service extends Workload implements Linkable {
       ...(isCounted && { instances: this.instances }),
       ...(scale && { scale: scaleConfig(this.title, scale) }),
       ...given(props, "yields"),
-      ...(loadCommand && { loadCommand: { command: listOf(loadCommand) } }),
+      ...(loadCommand && { loadCommand: { command: listOf("loadCommand", loadCommand) } }),
     };
   }
 
@@ -369,7 +369,7 @@ export class Service extends Workload implements Linkable {
   private optional({ readiness }: ServiceProps): Partial<ServiceResourceConfig> {
     return {
       ...(this.everywhere && { everywhere: this.everywhere }),
-      ...(holdsAny(this.tags) && { tags: listOf(this.tags) }),
+      ...(holdsAny(this.tags) && { tags: listOf("tags", this.tags) }),
       ...(this.exclusive && { exclusive: this.exclusive }),
       ...(this.health && { health: healthOf(this.name, this.health, this.ports) }),
       ...(this.readiness && { readiness: readinessOf(this.name, this.readiness, this.ports) }),
@@ -383,7 +383,7 @@ export class Service extends Workload implements Linkable {
 type ServiceResourceConfig = ConstructorParameters<typeof ServiceResource>[2];
 
 function stopConfig(stop: StopCommand): ServiceMayStop {
-  return { ...stop, command: listOf(stop.command) };
+  return { ...stop, command: listOf("command", stop.command) };
 }
 
 function refuseNumberOfEach(service: string, { everywhere, instances, scale }: ServiceProps): void {

@@ -4,5 +4,5 @@ import { listOf } from "./late";
 export function sharingConfig(sharedWith: readonly string[] | undefined): {
   sharedWith?: string[];
 } {
-  return sharedWith ? { sharedWith: listOf(sharedWith) } : {};
+  return sharedWith ? { sharedWith: listOf("sharedWith", sharedWith) } : {};
 }

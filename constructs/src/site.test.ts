@@ -39,3 +39,28 @@ it("leads a listener and a rule to a port of the service, which must exist", () 
   ]);
   expect(() => add("other", "metrics")).toThrow("choose one of: main, admin");
 });
+
+describe("a program that runs without a type check", () => {
+  const add = (props: object) => () =>
+    cluster.addService("web", { image: "web", port: 80, ...props });
+
+  it.each([
+    ...["domains", "redirectFrom", "command", "tags", "sharedWith", "constraints", "volumes"].map(
+      (prop) => [prop, { [prop]: "shop.org" }] as const,
+    ),
+    ...["entrypoint", "aliases", "dnsSearch", "devices", "capAdd", "capDrop"].map(
+      (prop) => [prop, { container: { [prop]: "shop.org" } }] as const,
+    ),
+  ])("is told that %s is a list, and no text falls into letters", (prop, props) => {
+    expect(add(props)).toThrow(`${prop} is "shop.org", but must be a list`);
+  });
+
+  it.each(["1.2.3", "7", "0x7f.1", "010.0.0.1", "a.org\nb.org", "a\t.org", "a.org b.org"])(
+    "gets no other domain than it has typed for %j",
+    (domain) => {
+      expect(add({ domains: [domain] })).toThrow(
+        /^service 'web': domains: the domain '.*' is no host name/,
+      );
+    },
+  );
+});

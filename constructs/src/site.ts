@@ -43,8 +43,10 @@ export function siteConfig(title: string, props: SiteProps): Partial<ServiceConf
       `${title}: unavailablePage is '${page}', but must be the page itself; write readFileSync("${page}", "utf8")`,
     );
   return {
-    ...(holdsAny(domains) && { domains: domainsOf(title, domains) }),
-    ...(holdsAny(redirectFrom) && { redirectFrom: domainsOf(title, redirectFrom) }),
+    ...(holdsAny(domains) && { domains: domainsOf(`${title}: domains`, domains) }),
+    ...(holdsAny(redirectFrom) && {
+      redirectFrom: domainsOf(`${title}: redirectFrom`, redirectFrom),
+    }),
     ...given(props, "path", "responseHeaders", "users", "unavailablePage"),
   };
 }

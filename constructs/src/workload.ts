@@ -286,18 +286,18 @@ export abstract class Workload extends Construct {
     this.#hasNetwork = choosesNetwork(config) ? undefined : config.hasNetwork;
     this.env = mapOf(config.env);
     this.labels = mapOf(config.labels);
-    this.command = config.command && listOf(config.command);
+    this.command = config.command && listOf("command", config.command);
     this.killGraceMs =
       config.killGraceMs && atLeast(this.title, "killGraceMs", config.killGraceMs, 0);
-    this.constraints = listOf(config.constraints);
+    this.constraints = listOf("constraints", config.constraints);
     this.container = config.container;
     this.pull = config.pull ?? "missing";
     this.registryAuth = config.registryAuth;
     this.secrets = mapOf(config.secrets);
     this.secretAccess = config.secretAccess;
-    this.artifacts = listOf(config.artifacts);
+    this.artifacts = listOf("artifacts", config.artifacts);
     this.files = mapOf(config.files);
-    this.volumes = listOf(config.volumes);
+    this.volumes = listOf("volumes", config.volumes);
   }
 
   get isOnClusterNetwork(): boolean {
@@ -326,7 +326,7 @@ export abstract class Workload extends Construct {
       }),
       ...(holdsAny(this.env) && { env: this.env }),
       ...(holdsAny(this.labels) && { labels: this.labels }),
-      ...(this.command && { command: listOf(this.command) }),
+      ...(this.command && { command: listOf("command", this.command) }),
       ...(this.container && { container: containerConfig(this.title, this.container) }),
       ...(holdsAny(this.volumes) && { volumes: itemsOf(this.volumes) }),
       ...constraintsConfig(this.constraints),

@@ -27,7 +27,7 @@ export function userDataOf(
     },
     // Each image has its own usual user, and servers of different images must have the same login.
     disable_root: false,
-    ssh_authorized_keys: listOf(sshKeys),
+    ssh_authorized_keys: listOf("sshKeys", sshKeys),
     ssh_pwauth: false,
     bootcmd: [["sh", "-c", script("close-metadata.sh"), "sh", address]],
     ...(firstBoot !== undefined && { runcmd: [["sh", "-c", firstBoot]] }),

@@ -98,7 +98,7 @@ export class Garage {
   #publish(title: string, written: readonly string[] | undefined): string[] {
     if (isLate(written))
       throw new Error(`${title}: domains is known only at the deploy; write out the list`);
-    const domains = domainsOf(title, written);
+    const domains = domainsOf(`${title}: domains`, written);
     for (const domain of domains) {
       checked(
         domain,
