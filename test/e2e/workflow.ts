@@ -20,6 +20,7 @@ interface Workflow {
 
 export interface WorkflowRun {
   readonly group: string;
+  readonly environment: string;
   readonly env: Variables;
   /** The scripts of the steps that run. */
   readonly scripts: readonly string[];
@@ -33,7 +34,7 @@ const repository = "acme/shop";
 export const events = {
   push: { github: { event_name: "push", ref_name: "main" } },
   schedule: { github: { event_name: "schedule", ref_name: "main" } },
-  byHand: (number: number): object => ({
+  byHand: (number: number | ""): object => ({
     github: { event_name: "workflow_dispatch", ref_name: "main" },
     inputs: { number },
   }),
@@ -66,12 +67,13 @@ export function runFor(
   const filled = (text: string): string =>
     text.replaceAll(/\$\{\{(.+?)\}\}/g, (_all, inner: string) => String(valueOf(inner, contexts)));
   if (!valueOf(jobs.stack.if, contexts)) return undefined;
-  contexts.secrets = environments[filled(jobs.stack.environment)] ?? {};
+  const environment = filled(jobs.stack.environment);
+  contexts.secrets = environments[environment] ?? {};
   for (const [name, text] of Object.entries({ ...shared, ...jobs.stack.env }))
     env[name] = filled(text);
   const steps = jobs.stack.steps.filter((step) => valueOf(step.if ?? "true", contexts));
   const scripts = steps.flatMap(({ run }) => (run === undefined ? [] : filled(run)));
-  return { group: filled(concurrency.group), env, scripts };
+  return { group: filled(concurrency.group), environment, env, scripts };
 }
 
 /** The workflow's expressions mean the same in JavaScript, once a missing property is no error. */
