@@ -246,7 +246,7 @@ const layers = {
         "adapters/system/run-program.ts",
         "adapters/volumes/program.ts",
       ],
-      npm: ["dockerode", "tar-stream"],
+      npm: ["dockerode", "protobufjs", "tar-stream"],
       node: true,
     },
     "adapters/consul": {

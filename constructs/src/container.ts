@@ -88,7 +88,10 @@ export interface ContainerOptions {
   readonly stopSignal?: string;
   /** Docker's own init as process 1. @default true */
   readonly init?: boolean | Late;
-  /** How much of the output is kept. @default 3 files of 10 MiB */
+  /**
+   * How much of the output is kept. With a log driver that sends it away, Docker always keeps 5 files of 20 MB.
+   * @default 3 files of 10 MiB
+   */
   readonly logs?: { readonly maxSize: Size; readonly maxFiles: number };
   /**
    * Where Docker sends the output. `covey logs` works with every driver.

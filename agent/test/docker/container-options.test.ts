@@ -1,8 +1,12 @@
+import { once } from "node:events";
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { failFast, waitFor } from "../../../scripts/wait";
 import { connectLogDriver } from "../../src/adapters/docker/log-driver";
+import type { TaskSpec } from "../../src/model/task/task";
+import type { OutputQuery } from "../../src/ports/task-output";
 import { describeWith } from "../needs";
 import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
@@ -156,7 +160,7 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     expect(engine.inspect(own, ".HostConfig.LogConfig.Type")).toBe("json-file");
     expect(engine.inspect(of("late"), ".HostConfig.LogConfig")).toMatchObject({
       Type: "syslog",
-      Config: { tag: of("late").id, mode: "non-blocking", "cache-max-size": "10m" },
+      Config: { tag: of("late").id, mode: "non-blocking" },
     });
     const lacking = (one: typeof driver) =>
       connectLogDriver(engine.options(), one).servicesWithoutDriver();
@@ -173,22 +177,65 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     expect(docker("ps", "-aqf", `name=${engine.cluster}`)).toBe("");
   });
 
-  it("send their output through the log driver that they name, and can still be read", async () => {
-    const options = [{ name: "syslog-address", value: "udp://127.77.3.7:51400" }];
-    const spec = engine.task("sent", {
-      command: ["echo", "away"],
-      container: { logs: { maxSizeMiB: 1, maxFiles: 2 }, logDriver: { name: "syslog", options } },
-    });
+  /** Runs the script to its end. */
+  async function ended(name: string, script: string, container: TaskSpec["container"]) {
+    const spec = engine.task(name, { command: ["sh", "-c", script], container });
     const id = await containers.create(spec);
     await containers.start(id);
-    await waitFor("its word", failFast(20_000), () => docker("logs", id).includes("away"));
-    expect(engine.inspect(spec, ".HostConfig.LogConfig")).toEqual({
-      Type: "syslog",
-      Config: {
-        "syslog-address": "udp://127.77.3.7:51400",
-        "cache-max-size": "1m",
-        "cache-max-file": "2",
-      },
+    await waitFor(
+      "its end",
+      failFast(40_000),
+      () => engine.inspect(spec, ".State.Running") === false,
+    );
+    return spec;
+  }
+
+  async function linesOf({ id }: TaskSpec, part: Partial<OutputQuery> = {}) {
+    const query = { follow: false, stream: "both", tail: undefined, sinceMs: undefined } as const;
+    const log = await engine.output().lines(id, { ...query, ...part }, AbortSignal.timeout(40_000));
+    const lines = [];
+    for await (const some of log ?? [])
+      for (const one of some) lines.push({ ...one, text: Buffer.from(one.text).toString() });
+    return lines;
+  }
+
+  it.each([
+    ["local", []],
+    ["json-file", [{ name: "compress", value: "true" }]],
+  ])("keep a single file with the driver %s", async (name, options) => {
+    const logs = { maxSizeMiB: 1, maxFiles: 1 };
+    const spec = await ended("single", "echo kept", { logs, logDriver: { name, options } });
+    expect(await linesOf(spec)).toMatchObject([{ text: "kept" }]);
+  });
+
+  it("that send their output away can be read whole, also after their end and the receiver's", async () => {
+    const receiver = createServer((socket) => socket.on("error", () => undefined).resume());
+    await once(receiver.listen(0, engine.address), "listening");
+    const { port } = receiver.address() as AddressInfo;
+    const options = [{ name: "syslog-address", value: `tcp://${engine.address}:${port}` }];
+    // 24 MB fill Docker's first file. Each long line has several parts.
+    const script = `for i in $(seq 600); do printf '%40000s\\n' "$i"; done; sleep 1; echo; echo crash >&2; sleep 0.1; printf end`;
+    const container = {
+      logs: { maxSizeMiB: 1, maxFiles: 2 },
+      logDriver: { name: "syslog", options },
+    };
+    const spec = await ended("sent", script, container).catch((error: unknown) => {
+      receiver.close();
+      throw error;
     });
+    const read = async (sinceMs: number) =>
+      Promise.all([{}, { tail: 2 }, { tail: 700 }, { sinceMs }].map((one) => linesOf(spec, one)));
+    const sinceMs = Date.parse(String(engine.inspect(spec, ".State.FinishedAt"))) - 1000;
+    const byDocker = await read(sinceMs).finally(() => receiver.close());
+    const texts = byDocker[0]?.map(({ text }) => text.trim()).filter((text) => text !== "");
+    // No notice says that lines may be missing.
+    expect(texts).toEqual([...Array.from({ length: 600 }, (_, i) => `${i + 1}`), "crash", "end"]);
+    expect(() => docker("logs", "--tail=1", String(engine.inspect(spec, ".Id")))).toThrow();
+    // A difference of megabytes would take minutes to print.
+    const brief = (all: typeof byDocker) =>
+      all.map((lines) =>
+        lines.map((one) => ({ ...one, text: [one.text.length, one.text.trim()] })),
+      );
+    expect(brief(await read(sinceMs))).toEqual(brief(byDocker));
   });
 });

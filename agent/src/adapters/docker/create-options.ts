@@ -213,19 +213,19 @@ function kernelOf({ sysctls, runtime }: ContainerOptions): HostConfig {
   };
 }
 
-/**
- * If a log driver sends the output away, Docker keeps a copy for `covey logs`. Separate options
- * limit that copy.
- */
+/** If a log driver sends the output away, Docker keeps a copy of a fixed size for `covey logs`. */
 function logConfigOf({ id, container }: TaskSpec, given: Given): HostConfig {
   const ofNode = given.logDriver && driverOfTask(given.logDriver, id);
   const { logs = containerDefaults.logs, logDriver = ofNode } = container ?? {};
   const { name, options } = logDriver ?? { name: "json-file", options: [] };
-  const kept = writesFile(name) ? "" : "cache-";
   const Config = {
     ...Object.fromEntries(options.map((option) => [option.name, option.value])),
-    [`${kept}max-size`]: `${logs.maxSizeMiB}m`,
-    [`${kept}max-file`]: String(logs.maxFiles),
+    ...(writesFile(name) && {
+      "max-size": `${logs.maxSizeMiB}m`,
+      "max-file": String(logs.maxFiles),
+      // The driver `local` compresses by default, and Docker refuses that for a single file.
+      ...(logs.maxFiles === 1 && { compress: "false" }),
+    }),
   };
   return { LogConfig: { Type: name, Config } };
 }

@@ -315,7 +315,7 @@ export const containerFields = {
       maxSizeMiB: whole({ wire: 1, min: 1, max: limits.logMiB, says: "Size of one file." }),
       maxFiles: whole({ wire: 2, min: 1, max: limits.logFiles, says: "Number of files." }),
     },
-    says: "How much output is kept. Default: 3 files of 10 MiB.",
+    says: "How much output is kept. Default: 3 files of 10 MiB. With a log driver that sends it away, Docker always keeps 5 files of 20 MB.",
   }),
   logDriver: object({
     optional: true,

@@ -1,9 +1,12 @@
+import { basename, dirname } from "node:path";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type Docker from "dockerode";
 import type { ContainerInspectInfo } from "dockerode";
+import { writesFile } from "../../../model/node/log-driver";
 import { ContainerError } from "../../../ports/containers";
 import type { EngineCalls } from "../engine/engine-calls";
+import { cacheLimits, readCachedLog } from "./cached-log";
 import type { EngineLog } from "./read-log";
 import { readTimedFrames } from "./timed-frames";
 
@@ -19,15 +22,25 @@ const fullShare = 0.9;
  */
 export function engineLog(
   { docker, engine }: { readonly docker: Docker; readonly engine: EngineCalls },
-  { Id: id, HostConfig }: ContainerInspectInfo,
+  { Id: id, HostConfig, HostnamePath }: ContainerInspectInfo,
 ): EngineLog {
+  const folder = dirname(HostnamePath);
   return {
     open: async ({ follow, tail, since = "0" }, signal) => {
       const part = { follow: String(follow), tail: String(tail ?? "all"), since };
       const query = { ...part, stdout: "true", stderr: "true", timestamps: "true" };
       const dial = (dialing: AbortSignal): Promise<unknown> =>
         engine.dial(`/containers/${id}/logs`, dialing, { query, stream: true });
-      return readTimedFrames(await engine.call("reading a task's log", () => opened(dial, signal)));
+      try {
+        return readTimedFrames(
+          await engine.call("reading a task's log", () => opened(dial, signal)),
+        );
+      } catch (error) {
+        const mayReadCopy = !follow && !signal.aborted && basename(folder) === id;
+        const copy = mayReadCopy ? await readCachedLog(folder, { tail, since }) : undefined;
+        if (!copy) throw error;
+        return copy;
+      }
     },
     isRunning: async () => {
       const { State } = await engine.call("asking whether a task runs", (abortSignal) =>
@@ -67,11 +80,14 @@ async function opened(
 
 /** Just after the engine has dropped a file, all others but the newest are full. */
 function fullBytesOf(
-  log: { readonly Config: Readonly<Record<string, string>> } | undefined,
+  log: { readonly Type: string; readonly Config: Readonly<Record<string, string>> } | undefined,
 ): number {
-  const option = (name: string): number =>
-    Number.parseInt(log?.Config[name] ?? log?.Config[`cache-${name}`] ?? "");
-  return fullShare * option("max-size") * 1e6 * Math.max(1, option("max-file") - 1) || Infinity;
+  const option = (name: string): number => Number.parseInt(log?.Config[name] ?? "");
+  const { megabytes, files } =
+    log && !writesFile(log.Type)
+      ? cacheLimits
+      : { megabytes: option("max-size"), files: option("max-file") };
+  return fullShare * megabytes * 1e6 * Math.max(1, files - 1) || Infinity;
 }
 
 export async function* untilBreak<T>(
