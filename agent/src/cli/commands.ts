@@ -105,7 +105,10 @@ export function registerCommands(
   addTasks(add, inquire, world);
   registerVolumes(add("volumes", "list the volumes"), inquire, tellerOf(terminal));
   registerJobs(add, inquire);
-  registerRun(add("run <job> [args...]", "run a job now, or with -it your own command"), world);
+  registerRun(
+    add("run <job> [args...]", "run a job now, or with -it your own command in a job or service"),
+    world,
+  );
   inquire(
     add(
       "why <name>",

@@ -314,6 +314,10 @@ export const api = {
   >(),
   /** Prepares a command in a container of its own, which is no run. It starts when a client attaches. */
   startOneOff: post("/v1/jobs/:name/one-offs", { body: "oneOffSchema" }).answers<OneOffView>(),
+  /** The same with a service's definition. It is then followed like that of a job with this name. */
+  startServiceOneOff: post("/v1/services/:name/one-offs", {
+    body: "oneOffSchema",
+  }).answers<OneOffView>(),
   /** A one-off that has not started is given up after 30 s without this call. */
   oneOff: get("/v1/jobs/:name/one-offs/:key").answers<OneOffView>(),
 

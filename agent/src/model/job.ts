@@ -1,6 +1,7 @@
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, object, text, whole } from "./definition/field";
-import { serviceFields, servicePattern } from "./service";
+import { readStored } from "./definition/read";
+import { serviceFields, servicePattern, type ServiceSpec } from "./service";
 import { provisionInputFields } from "./task/provision";
 import { templateFields } from "./task/task";
 
@@ -186,6 +187,13 @@ export const jobFields = {
 } as const;
 
 export type JobSpec = StoredOf<typeof jobFields>;
+
+/** A job with the service's container and constraints, and without its checks, ports and names in DNS. */
+export function jobLike(service: ServiceSpec): JobSpec {
+  const taken = ["name", "scope", "constraints", ...Object.keys(container)];
+  const fields = Object.entries(service).filter(([name]) => taken.includes(name));
+  return readStored(jobFields, Object.fromEntries(fields));
+}
 
 /** The fields as the API takes them, where they differ from the stored ones. */
 export const jobInputFields = {

@@ -79,7 +79,9 @@ export interface AgentControl {
   /** The role whose share a task of this node counts for. undefined: the node has no such task. */
   roleOf(task: string): string | undefined;
   /** undefined: the node has no such task. */
-  specOf(task: string): Pick<TaskSpec, "network" | "container"> | undefined;
+  specOf(
+    task: string,
+  ): (Pick<TaskSpec, "network" | "container"> & Partial<Pick<TaskSpec, "labels">>) | undefined;
   /**
    * Replaces the voters when most of them are `lost` for good. Throws ControlError `conflict` if
    * they are not, or if this agent cannot do it.
@@ -144,8 +146,11 @@ interface NodesControl {
 export interface Admission {
   /** `more`: what the request names beside the stored definition. */
   definition(declared: Declared, more?: Naming): undefined;
-  /** The caller chooses what runs in a container of this job. */
-  commandIn(job: string, env: Readonly<Record<string, string>>): undefined;
+  /** The caller chooses what runs in a container of this job or service. */
+  commandIn(
+    of: { readonly kind: "job" | "service"; readonly name: string },
+    env: Readonly<Record<string, string>>,
+  ): undefined;
   /** The caller's Dockerfile runs on a node's own network. */
   buildOnNode(image: string, recipe: Recipe): undefined;
 }

@@ -22,6 +22,8 @@ export class FakeJobs implements JobsCommands {
   readonly looks = new Map<string, RunView[]>();
   /** The views of any one-off, taken like `looks`. */
   readonly oneOffs: OneOffView[] = [];
+  /** The services that take a one-off. */
+  readonly services: string[] = [];
   /** Called with each call, before it is answered. May throw. */
   onCall: (call: string) => void = () => undefined;
 
@@ -83,6 +85,13 @@ export class FakeJobs implements JobsCommands {
     return this.#changed(`one-off ${job} ${JSON.stringify(request)}`, () => {
       this.job(job);
       return { task: `${job}.one-off.${key}`, node: undefined, state: "waiting", message: "" };
+    });
+  }
+
+  startServiceOneOff(name: string, { key, ...request }: OneOffRequest): Promise<OneOffView> {
+    return this.#changed(`service one-off ${name} ${JSON.stringify(request)}`, () => {
+      if (!this.services.includes(name)) throw new ControlError("not-found", "no such service");
+      return { task: `${name}.one-off.${key}`, node: undefined, state: "waiting", message: "" };
     });
   }
 

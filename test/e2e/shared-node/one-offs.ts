@@ -107,6 +107,16 @@ describe("a job's console", () => {
     expect(JSON.stringify(await covey.json("problems"))).not.toContain("schema");
   });
 
+  it("may have a service's definition, and is then none of its instances", async () => {
+    const line = `echo typed | covey run -i store -- sh -c 'cat; echo "$IMAGE $COVEY_TASK_ID"'`;
+    const { code, stdout } = await inShell(line);
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringContaining(`typed\n${nextImage} store.one-off.`),
+    ]);
+    await expectNoOneOffStays(place.name);
+  });
+
   it("differs from 'covey exec', which chooses one of a service's instances", async () => {
     const { stdout, stderr } = await covey.tries(
       "exec",

@@ -38,17 +38,23 @@ export function admissionOf(access: Access, declarations: () => Declarations): A
       if (isOwnRecipe(recipe)) return;
       access.demand("escape", "images", `build image '${image}' on a node`, image);
     },
-    commandIn: (job, env) => {
+    commandIn: ({ kind, name }, env) => {
       if (access.whole) return;
       for (const declared of declarations().things()) {
-        if (declared.kind !== "job" || declared.spec.name !== job) continue;
+        if (declared.kind === "volume" || declared.kind !== kind || declared.spec.name !== name)
+          continue;
         const isHarmful =
           access.limits &&
           changesFirewall({ ...declared.spec, env: { ...declared.spec.env, ...env } });
         const exit =
           exitToNode(declared.spec) ?? (isHarmful && "variables that change the firewall");
         if (exit)
-          access.demand("escape", "jobs", `run its own command in job '${job}' with ${exit}`, job);
+          access.demand(
+            "escape",
+            roleOfKind(kind),
+            `run its own command in ${kind} '${name}' with ${exit}`,
+            name,
+          );
       }
     },
   };

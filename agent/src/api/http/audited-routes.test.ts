@@ -39,6 +39,7 @@ const bodies: ByRoute<object> = {
   putService: { ...task, provision: { secrets: { password: "hunter2" } } },
   putJob: task,
   startOneOff: { command: ["login", "hunter2"], env: { PASSWORD: "hunter2" }, key: "a" },
+  startServiceOneOff: { command: ["login", "hunter2"], env: { PASSWORD: "hunter2" }, key: "a" },
   backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },
   putImage: { name: "x", source: "a".repeat(64), configs: ["{}"] },
   revokeNode: { beforeMs: 1 },

@@ -230,6 +230,7 @@ describe("a one-off's WebSocket", () => {
     agents.principals.take([
       samplePrincipal("ann", { launch: ["jobs"] }),
       samplePrincipal("eve", { read: ["/"], launch: ["services"] }),
+      samplePrincipal("bob", { launch: ["jobs", "services"] }),
     ]);
   });
 
@@ -248,6 +249,17 @@ describe("a one-off's WebSocket", () => {
     await connection.write(Buffer.from("one"));
     connection.tell({ endOfInput: true });
     expect(await result(connection)).toEqual(["stdout:one ", 0]);
+  });
+
+  it("of a service is for those who may launch that service too", async () => {
+    waiting.add(task);
+    const { control } = agents.at("n2");
+    control.taskRoles.set(task, "jobs");
+    const labels = { "covey.one-off-of-service": "migrate" };
+    control.taskSpecs.set(task, { network: "bridge", labels });
+    for (const name of ["ann", "eve"])
+      expect(await refusal(attach(name))).toMatchObject({ status: 403 });
+    open.push(await attach("bob"));
   });
 
   it("does not reach another role's task that has given itself the label", async () => {

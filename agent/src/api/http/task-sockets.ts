@@ -8,6 +8,8 @@ import { exitToNode } from "../../model/access/exits";
 import { jobLimits, jobsRole } from "../../model/job";
 import { everyRole } from "../../model/principal";
 import { servicesRole } from "../../model/sharing/role";
+import { serviceOfOneOff } from "../../model/task/one-off";
+import { servicesRole } from "../../model/sharing/role";
 import type { Control } from "../../ports/control";
 import { doerOf } from "../../ports/control/watch";
 import type { Forwarding } from "../../ports/forwarding";
@@ -153,11 +155,15 @@ export class TaskSockets {
   #mayEnter(id: string, access: Access): boolean {
     const { agent } = this.world.control();
     const spec = agent.specOf(id);
+    const service = serviceOfOneOff({ labels: spec?.labels ?? {} });
+    // It has the service's secrets, although it is in the role of jobs.
+    if (service !== undefined)
+      access.demand(execRight, servicesRole, `run a command of service '${service}'`, service);
     const exit = spec && exitToNode(spec);
     if (exit !== undefined)
       access.demand(
         "escape",
-        agent.roleOf(id) ?? everyRole,
+        service === undefined ? (agent.roleOf(id) ?? everyRole) : servicesRole,
         `run a command in task '${id}' with ${exit}`,
         id,
       );

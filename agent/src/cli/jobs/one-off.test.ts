@@ -49,10 +49,21 @@ describe("covey run with -i or -t", () => {
     expect([code, line.fake.jobs.calls]).toEqual([2, []]);
   });
 
-  it("names a job that does not exist", async () => {
+  it.each([
+    ["web", ["one-off web", "service one-off web"]],
+    ["migrate", ["one-off migrate"]],
+  ])("takes the service %s unless a job has its name", async (name, calls) => {
+    const { jobs } = line.fake;
+    jobs.services.push("web", "migrate");
+    jobs.oneOffs.push({ task, node: "n1", state: "ended", message: "it has no image" });
+    const { error } = await line.run("run", "-i", name, "--", "sh");
+    expect(jobs.calls.flatMap((call) => /.*one-off \w+/.exec(call) ?? [])).toEqual(calls);
+    expect(error).toContain("it has no image");
+  });
+
+  it("says if nothing has the name", async () => {
     const { code, error } = await line.run("run", "-i", "nobody", "--", "sh");
-    expect([code, error]).toEqual([1, expect.stringContaining("there is no job 'nobody'")]);
-    expect(error).toContain("use 'covey exec -it nobody'");
+    expect([code, error]).toEqual([1, expect.stringContaining("no job or service 'nobody'")]);
   });
 });
 

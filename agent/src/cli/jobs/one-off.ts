@@ -1,4 +1,4 @@
-/** `covey run -it JOB -- COMMAND`: a command in a container of its own, with the job's definition. */
+/** `covey run -it NAME -- COMMAND`: a command in a container of its own, with a job's or a service's definition. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CommandLost, ExecConnection } from "../../client/exec-connection";
@@ -30,9 +30,7 @@ export async function runOneOff(
   { terminal, screen }: Omit<World, "fail">,
 ): Promise<number> {
   if (command.length === 0)
-    throw new UsageError(
-      `-i and -t need a command that runs in place of the job's, as in 'covey run -it ${job} -- sh'`,
-    );
+    throw new UsageError(`-i and -t need the command to run, as in 'covey run -it ${job} -- sh'`);
   const tell = (sentence: string): void => terminal.error(`covey: ${sentence}\n`);
   const own = tty ? screen.terminal : undefined;
   if (tty && !own) tell("input or output is a pipe or a file, so the command gets no terminal");
@@ -42,9 +40,7 @@ export async function runOneOff(
   let running: ExecConnection;
   try {
     await failUnlessReachable(client);
-    await askPatiently((signal) => client.startOneOff(job, request, { signal }), patience, {
-      tell,
-    }).catch((error: unknown) => explainNotFound(job, error));
+    await askPatiently((signal) => start(client, job, request, { signal }), patience, { tell });
     const ask = () =>
       askPatiently((signal) => client.oneOff(job, key, { signal }), patience, { tell });
     running = await attach(reach, ask, tell);
@@ -85,12 +81,28 @@ async function attach(
   }
 }
 
-/** The answer for a route that does not exist has a rule, and that for a missing job has none. */
-function explainNotFound(job: string, error: unknown): never {
+/** A job comes before a service of the same name. */
+async function start(
+  client: ApiClient,
+  ...given: Parameters<ApiClient["startOneOff"]>
+): Promise<OneOffView> {
+  const [name] = given;
+  try {
+    return await client.startOneOff(...given);
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+  return client
+    .startServiceOneOff(...given)
+    .catch((error: unknown) => explainNotFound(name, error));
+}
+
+/** The answer for a route that does not exist has a rule, and that for a missing service has none. */
+function explainNotFound(name: string, error: unknown): never {
   if (!(error instanceof ApiError) || error.problem.code !== "not-found") throw error;
   const { problem, endpoint } = error;
   const detail = isMissing(error)
-    ? `${problem.detail}. If '${job}' is a service, name a job with its settings, such as its migration, or use 'covey exec -it ${job}'`
-    : "-i and -t need agents of version 0.5.0: upgrade the nodes by a deploy with this version of Covey";
+    ? `there is no job or service '${name}': 'covey jobs' and 'covey services' list them`
+    : `there is no job '${name}', and a one-off of a service needs agents of version 0.6.0: upgrade the nodes by a deploy with this version of Covey`;
   throw new ApiError({ ...problem, detail }, endpoint);
 }

@@ -33,8 +33,11 @@ export function registerRun(command: Command, { terminal, screen, fail }: World)
         .argParser(variable)
         .default({}, "none"),
     )
-    .option("-i, --interactive", "run ARGS in place of the job's command, and pass input on")
-    .option("-t, --tty", "run ARGS in place of the job's command, with a terminal")
+    .option(
+      "-i, --interactive",
+      "run ARGS in place of a job's or service's command, and pass input on",
+    )
+    .option("-t, --tty", "run ARGS in place of a job's or service's command, with a terminal")
     .addOption(
       new Option("--detach", "print the run's id and do not wait for its end").conflicts([
         "interactive",

@@ -16,6 +16,7 @@ import {
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { JobSpec } from "../../model/job";
+import { servicesRole } from "../../model/sharing/role";
 import { runVariables } from "../../model/volume/run-variables";
 import { byName, seenBy } from "../../ports/control";
 import { type Deed, programOf } from "../../ports/control/watch";
@@ -46,6 +47,8 @@ export interface JobsCommands {
   retryRun(job: string, run: string): Promise<RunView>;
   /** Resolves when the master knows the one-off. Nothing of it is stored. */
   startOneOff(job: string, request: OneOffRequest): Promise<OneOffView>;
+  startServiceOneOff(service: string, request: OneOffRequest): Promise<OneOffView>;
+  /** `job` may also be a service. */
   oneOff(job: string, key: string): OneOffView;
   pauseJob(name: string): Promise<JobView>;
   resumeJob(name: string): Promise<JobView>;
@@ -96,7 +99,7 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
     admitted: (admission, job, { args, env }) => {
       const isAsDeclared =
         args.length === 0 && Object.keys(env).every((name) => ofBackups.has(name));
-      if (!isAsDeclared) admission.commandIn(job, env);
+      if (!isAsDeclared) admission.commandIn({ kind: "job", name: job }, env);
       return undefined;
     },
   },
@@ -104,10 +107,23 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   retryRun: changing("run", "retried a run of"),
   startOneOff: {
     right: "launch",
-    admitted: (admission, job, { env }) => admission.commandIn(job, env),
+    admitted: (admission, job, { env }) => admission.commandIn({ kind: "job", name: job }, env),
     about: byName,
     doing: (job) => `run a command of job '${job}'`,
     done: (job, { command }) => ({ ...deed("started a one-off of", job), ...programOf(command) }),
+  },
+  startServiceOneOff: {
+    right: "launch",
+    role: servicesRole,
+    admitted: (admission, name, { env }) => admission.commandIn({ kind: "service", name }, env),
+    about: byName,
+    doing: (name) => `run a command of service '${name}'`,
+    done: (name, { command }) => ({
+      kind: "service",
+      name,
+      text: `started a one-off of service '${name}'`,
+      ...programOf(command),
+    }),
   },
   oneOff: { right: "launch", about: byName, doing: (job) => `run a command of job '${job}'` },
   pauseJob: changing("pause", "paused"),
@@ -139,6 +155,9 @@ export const routes: readonly FrameworkRoute<JobsCommands>[] = [
   serve(api.retryRun, (jobs, request) => jobs.retryRun(...run(request))),
   serve(api.startOneOff, (jobs, request) =>
     jobs.startOneOff(request.name(), request.body(oneOffSchema, "the command")),
+  ),
+  serve(api.startServiceOneOff, (jobs, request) =>
+    jobs.startServiceOneOff(request.name(), request.body(oneOffSchema, "the command")),
   ),
   serve(api.oneOff, (jobs, request) => jobs.oneOff(request.name(), request.part("key"))),
 ];

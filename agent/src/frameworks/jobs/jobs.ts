@@ -48,6 +48,7 @@ import { outputs } from "./output";
 import { jobProblems } from "./problems";
 import { type Run, viewRun } from "./run";
 import { JobsScheduler, unknownJob } from "./scheduler";
+import { wishOfService } from "./service-one-off";
 import { stepBefore } from "./steps";
 import { frameworkName } from "./task";
 
@@ -103,7 +104,12 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       host.random,
       () => host.recovering(),
       () => host.refusals(),
-      { owner, facts, isSliceOver: ({ nowMs }) => isSliceOver(host.clock, nowMs) },
+      {
+        owner,
+        facts,
+        hasService: (name) => Object.hasOwn(host.desired().services, name),
+        isSliceOver: ({ nowMs }) => isSliceOver(host.clock, nowMs),
+      },
     );
     const loads = new RetryLoop(host, {
       name: "reading the jobs' records",
@@ -130,7 +136,10 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       startRun: (job, request) => this.start(job, request),
       stopRun: (job, run, why) => this.change(job, () => this.scheduler.stop(job, run, why)),
       retryRun: (job, run) => this.retry(job, run),
-      startOneOff: (job, request) => this.startOneOff(job, request),
+      startOneOff: (job, request) =>
+        this.startOneOff((at) => this.scheduler.startOneOff(job, request, at)),
+      startServiceOneOff: (name, request) =>
+        this.startOneOff((at) => this.ofService(name, request, at)),
       oneOff: (job, key) => this.scheduler.oneOffs.ask(job, key, this.now()),
       pauseJob: (name) => this.pause(name, true),
       resumeJob: (name) => this.pause(name, false),
@@ -367,11 +376,15 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
     return this.change(job, (at) => this.scheduler.start(job, request, ended, at));
   }
 
-  private async startOneOff(job: string, request: OneOffRequest): Promise<OneOffView> {
+  private async startOneOff(start: (at: Instant) => OneOffView): Promise<OneOffView> {
     this.refuseEarly();
-    const { scheduler } = this;
-    const start = (at: Instant) => scheduler.startOneOff(job, request, at);
-    return inTurn(this.host, start, (at) => this.passOn(scheduler.tick(at)));
+    return inTurn(this.host, start, (at) => this.passOn(this.scheduler.tick(at)));
+  }
+
+  private ofService(name: string, request: OneOffRequest, at: Instant): OneOffView {
+    const { items, unread } = this.stored.in(this.host.desired());
+    const hasJob = items.has(name) || unread.has(name);
+    return this.scheduler.oneOffs.start(wishOfService(this.host, { name, hasJob }, request), at);
   }
 
   private async retry(job: string, id: string): Promise<RunView> {

@@ -1,8 +1,11 @@
 import { JobsBench } from "../../../test/benches/jobs-bench";
 import { nodeInfo } from "../../../test/samples/specs";
-import type { OneOffView } from "../../contract/index";
+import { type OneOffView, serviceSchema, toServiceSpec } from "../../contract/index";
 import { backupJob, backupVariable } from "../../model/backup/backup";
+import { hasOwner } from "../../model/node/scope-table";
 import type { TaskSpec } from "../../model/task/task";
+import { networkFramework } from "../network/network";
+import { servicesFramework } from "../services/services";
 
 const hour = 3_600_000;
 const migrate = {
@@ -152,5 +155,77 @@ describe("a one-off", () => {
 
   it("is refused for a job that does not exist", async () => {
     await expect(start()).rejects.toThrow(/there is no job 'migrate': 'covey jobs' lists/);
+  });
+});
+
+describe("a one-off of a service", () => {
+  const own = "prod-web.one-off.k1";
+  const services = () => bench.control.commandsOf(servicesFramework);
+
+  async function put(more: object = {}): Promise<void> {
+    const given = { name: "prod-web", scope: "prod", image: "shop:1", instances: 0, ...more };
+    const spec = toServiceSpec(serviceSchema.parse(given), (_, value) => `digest of ${value}`);
+    await bench.settled(services().putService(spec), 1000);
+  }
+
+  async function startOf(name = "prod-web"): Promise<void> {
+    const request = { command: ["sh"], env: { A: "1" }, tty: true, stdin: true, key: "k1" };
+    await bench.settled(bench.jobs.startServiceOneOff(name, request));
+    await bench.pass(1000);
+  }
+
+  it("has the service's container and constraints, and is no instance", async () => {
+    await put({
+      ...{ env: { STAGE: "prod" }, nodeEnv: { NODE: "node" }, memMiB: 300, tags: ["a"] },
+      provision: { secrets: { key: "hunter2" } },
+      ports: [{ name: "web", containerPort: 80 }],
+      health: { kind: "tcp" },
+      constraints: [{ attribute: "node", operator: "CLUSTER", value: "n3" }],
+    });
+    await startOf();
+    expect(bench.nodesOf(own)).toEqual(["n3"]);
+    const spec = launched(own);
+    expect(spec).toMatchObject({ image: "shop:1", command: ["sh"], memMiB: 300, ports: [] });
+    expect(spec?.env).toEqual({ STAGE: "prod", NODE: "n3", A: "1" });
+    expect(JSON.stringify(spec?.provision)).toContain("hunter2");
+    const { health, readiness, catalogName, labels } = spec ?? {};
+    expect([health ?? readiness ?? catalogName ?? labels?.["covey.service"]]).toEqual([undefined]);
+  });
+
+  it("outlives a change of its service and of the master, and ends with its service", async () => {
+    await put();
+    await startOf();
+    await put({ image: "shop:2" });
+    await bench.changeMaster();
+    await bench.pass(hour);
+    expect(launched(own)?.image).toBe("shop:1");
+    await bench.settled(services().deleteService("prod-web"));
+    await bench.pass(2000);
+    expect(oneOffs()).toEqual([]);
+  });
+
+  it.each([
+    ["the only scope", "prod"],
+    ["one of several scopes", "staging"],
+  ])("is in its service's scope, which is %s", async (_case, scope) => {
+    await put();
+    await put({ name: `${scope}-api`, scope });
+    await bench.pass(hour);
+    const tableOf = async (node: string) =>
+      (await bench.settled(bench.control.commandsOf(networkFramework).scopes(node, {}))).news
+        ?.table;
+    await tableOf("n1");
+    await startOf();
+    const table = await tableOf(bench.nodesOf(own)[0] ?? "");
+    expect(table && hasOwner(table, "jobs/prod-web")).toBe(true);
+    const owners = table?.kind === "several" ? table.scopes.map((one) => one.owners) : [];
+    expect(owners).toEqual(scope === "prod" ? [] : [["jobs/prod-web", "services/prod-web"]]);
+  });
+
+  it("is refused for a missing service, and for one that has a job's name", async () => {
+    await expect(startOf("constructor")).rejects.toThrow("there is no service 'constructor'");
+    await put();
+    await bench.put({ name: "prod-web", image: "x:1" });
+    await expect(startOf()).rejects.toThrow("a job has the name of service 'prod-web'");
   });
 });

@@ -1,13 +1,14 @@
 /**
- * Places the one-offs of jobs. Nothing of them is stored, because none outlives its client: the
+ * Places the one-offs of jobs and services. Nothing of them is stored, because none outlives its client: the
  * client asks for it until it is attached, and the node ends it when the client leaves.
  */
-import type { OneOffRequest, OneOffView } from "../../contract/index";
+import type { OneOffView } from "../../contract/index";
 import { type JobSpec, jobLimits } from "../../model/job";
 import type { Offer } from "../../model/sharing/offer";
 import { evenRank } from "../../model/sharing/rank";
 import type { RoomWant } from "../../model/sharing/room-want";
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
+import { serviceOfOneOff } from "../../model/task/one-off";
 import { isTerminal, type TaskRecord, taskResources } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 import { ControlError } from "../../ports/control";
@@ -19,7 +20,7 @@ import { rankerOf, resourcesOf } from "../kit/room-want";
 import { VolumeNeed } from "../kit/volume-places";
 import { volumeWaitOfMounts } from "./start-limit";
 import type { JobsState } from "./state";
-import { oneOffTaskOf } from "./task";
+import { oneOffTaskOf, type OneOffWish } from "./task";
 
 /** A client that waits asks several times a second. */
 const clientWithinMs = 30_000;
@@ -29,7 +30,9 @@ const lookEveryMs = 1000;
 
 interface OneOff {
   readonly task: string;
+  /** The name of its job, or of its service. */
   readonly job: string;
+  readonly isOfService: boolean;
   /** Monotonic, like `askedMs`. */
   readonly sinceMs: number;
   askedMs: number;
@@ -42,9 +45,7 @@ interface OneOff {
   isKilled?: true;
 }
 
-interface Wanted {
-  readonly spec: JobSpec;
-  readonly request: OneOffRequest;
+interface Wanted extends OneOffWish {
   /** undefined: it has seen no offer yet. */
   refusals?: readonly Refusal[];
 }
@@ -57,15 +58,17 @@ export class OneOffPlacer {
   constructor(private readonly state: JobsState) {}
 
   /** The same key names the same one-off. Throws ControlError. */
-  start(job: JobSpec, request: OneOffRequest, { nowMs }: Instant): OneOffView {
+  start(wish: OneOffWish, { nowMs }: Instant): OneOffView {
+    const { spec: job, request } = wish;
     const task = taskIdOf(job.name, request.key);
     const known = this.all.get(task);
     if (known) return this.viewOf(known);
     this.refuse(job);
     // A fixed port would keep the job's next run off the node.
-    const wanted = { spec: { ...job, ports: [] }, request };
+    const wanted = { ...wish, spec: { ...job, ports: [] } };
     const times = { sinceMs: nowMs, askedMs: nowMs };
-    const oneOff: OneOff = { task, job: job.name, ...times, wanted, state: "waiting", message: "" };
+    const owner = { job: job.name, isOfService: wish.service !== undefined };
+    const oneOff: OneOff = { task, ...owner, ...times, wanted, state: "waiting", message: "" };
     this.all.set(task, oneOff);
     this.isSeekingAnew = true;
     return this.viewOf(oneOff);
@@ -77,7 +80,7 @@ export class OneOffPlacer {
     if (!oneOff)
       throw new ControlError(
         "not-found",
-        `the master knows no one-off '${key}' of job '${job}': it has ended, or the master has changed. Run the command again`,
+        `the master knows no one-off '${key}' of '${job}': it has ended, or the master has changed. Run the command again`,
       );
     oneOff.askedMs = nowMs;
     return this.viewOf(oneOff);
@@ -133,7 +136,14 @@ export class OneOffPlacer {
   takeStatus({ spec, status }: TaskRecord, { nowMs }: Instant): SchedulerCall[] {
     const { taskId, state, node, message, uuid } = status;
     const job = spec.labels[taskLabels.job] ?? "";
-    const known = this.all.get(taskId) ?? { task: taskId, job, sinceMs: nowMs, askedMs: nowMs };
+    const isOfService = serviceOfOneOff(spec) !== undefined;
+    const known = this.all.get(taskId) ?? {
+      task: taskId,
+      job,
+      isOfService,
+      sinceMs: nowMs,
+      askedMs: nowMs,
+    };
     const hasEnded = isTerminal(state) || state === "TASK_UNREACHABLE";
     const shown = hasEnded ? "ended" : state === "TASK_RUNNING" ? "running" : "waiting";
     this.all.set(taskId, { ...known, wanted: undefined, node, state: shown, message });
@@ -159,13 +169,19 @@ export class OneOffPlacer {
   }
 
   private whyEnd(oneOff: OneOff, isLeft: boolean, nowMs: number): string | undefined {
-    const { spec, unread } = this.state.jobs.get(oneOff.job) ?? {};
-    if (spec === undefined && unread === undefined) return "the job was deleted";
+    if (!this.isDeclared(oneOff))
+      return `the ${oneOff.isOfService ? "service" : "job"} was deleted`;
     if (oneOff.state === "running") return undefined;
     if (isLeft) return "its terminal has closed";
     if (nowMs < oneOff.sinceMs + roomWithinMs) return undefined;
     const lack = this.lackOf(oneOff);
     return lack && `it could not start within ${roomWithinMs / 1000} s: ${lack}`;
+  }
+
+  private isDeclared({ job, isOfService }: OneOff): boolean {
+    if (isOfService) return this.state.hasService(job);
+    const { spec, unread } = this.state.jobs.get(job) ?? {};
+    return spec !== undefined || unread !== undefined;
   }
 
   /** undefined: it has its node and its volumes. */
@@ -219,7 +235,7 @@ export class OneOffPlacer {
   }
 
   private place(oneOff: OneOff & { readonly wanted: Wanted }, pass: OfferPass): void {
-    const { spec, request } = oneOff.wanted;
+    const { spec } = oneOff.wanted;
     const placing = new Placing(this.termsOf(spec, pass.rooms));
     const placement = placing.next();
     if (placement.kind === "refused") {
@@ -228,7 +244,7 @@ export class OneOffPlacer {
     }
     const { room } = placement;
     const volumes = this.volumesOf(spec)?.mounts;
-    const task = oneOffTaskOf(oneOff.task, { ...spec, volumes }, request);
+    const task = oneOffTaskOf(oneOff.task, { ...oneOff.wanted, spec: { ...spec, volumes } }, room);
     placing.fill(taskResources(pass.launch(room, task)));
     Object.assign(oneOff, { wanted: undefined, node: room.node, volumes });
   }

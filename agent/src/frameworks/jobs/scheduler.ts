@@ -355,7 +355,7 @@ export class JobsScheduler {
   startOneOff(name: string, request: OneOffRequest, at: Instant): OneOffView {
     const { spec } = this.wanted(name);
     if (!spec) throw unknownJob(name);
-    return this.oneOffs.start(spec, request, at);
+    return this.oneOffs.start({ spec, request }, at);
   }
 
   stop(name: string, id: string, why = "a person stopped it"): RunView {

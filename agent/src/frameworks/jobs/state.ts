@@ -32,6 +32,7 @@ export interface JobsWorld {
   readonly owner: () => JobOwner | undefined;
   /** Whether the work that began at this instant must pause. */
   readonly isSliceOver: (began: Instant) => boolean;
+  readonly hasService: (name: string) => boolean;
   readonly facts?: NodeFacts;
 }
 
@@ -49,6 +50,7 @@ export class JobsState {
   volumes: Volumes = new Map();
   readonly nodes: KnownNodes;
   readonly owner: JobsWorld["owner"];
+  readonly hasService: JobsWorld["hasService"];
   readonly isSliceOver: JobsWorld["isSliceOver"];
   readonly agenda = new Agenda();
   readonly sweep = new Sweep(250);
@@ -73,9 +75,10 @@ export class JobsState {
     readonly random: Random,
     readonly recovering: () => boolean,
     readonly masterRefusals: () => readonly Refusal[],
-    { owner, isSliceOver, facts = noFacts }: JobsWorld,
+    { owner, hasService, isSliceOver, facts = noFacts }: JobsWorld,
   ) {
     this.owner = owner;
+    this.hasService = hasService;
     this.isSliceOver = isSliceOver;
     this.nodes = new KnownNodes(facts);
   }

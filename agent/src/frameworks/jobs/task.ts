@@ -1,5 +1,6 @@
 import type { OneOffRequest } from "../../contract/index";
 import { type JobSpec, jobsRole } from "../../model/job";
+import type { ServiceSpec } from "../../model/service";
 import { oneOffLabel } from "../../model/task/one-off";
 import { provisionOf } from "../../model/task/provision";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
@@ -8,6 +9,7 @@ import { limitsOf } from "../../model/task/usual-limits";
 import { taskLabels } from "../../model/task/task-labels";
 import { formatTime } from "../../lib/calendar/time";
 import { placedLabels } from "../kit/known-task";
+import { envOnNode } from "../kit/node-env";
 import type { Candidate } from "../kit/placement";
 import type { Part, Run } from "./run";
 
@@ -56,8 +58,20 @@ export function taskOf(started: Started, { node, attributes }: Candidate): TaskS
   };
 }
 
+export interface OneOffWish {
+  readonly spec: JobSpec;
+  readonly request: OneOffRequest;
+  /** Present if `spec` was made from it. */
+  readonly service?: ServiceSpec | undefined;
+}
+
 /** It has no label of a run, so a master before 0.5.0 kills it and does not adopt it. */
-export function oneOffTaskOf(id: string, spec: JobSpec, request: OneOffRequest): TaskSpec {
+export function oneOffTaskOf(
+  id: string,
+  { spec, request, service }: OneOffWish,
+  { attributes }: Candidate,
+): TaskSpec {
+  const env = service ? envOnNode(service, attributes) : { ...spec.env, COVEY_JOB: spec.name };
   return {
     id,
     framework: frameworkName,
@@ -65,9 +79,13 @@ export function oneOffTaskOf(id: string, spec: JobSpec, request: OneOffRequest):
     ...limitsOf(spec),
     provision: provisionOf(spec.provision, id),
     command: request.command,
-    env: { ...spec.env, COVEY_JOB: spec.name, ...request.env },
+    env: { ...env, ...request.env },
     killGraceMs: Math.min(spec.killGraceMs, oneOffGraceMs),
-    labels: { [taskLabels.job]: spec.name, ...oneOffLabel(request) },
+    labels: {
+      [taskLabels.job]: spec.name,
+      ...oneOffLabel(request),
+      ...(service && { [taskLabels.oneOffOfService]: service.name }),
+    },
     ports: [],
     catalogName: undefined,
   };

@@ -13,6 +13,8 @@ import { isRecord } from "../../model/option-readers";
 import { everyRole } from "../../model/principal";
 import { Semaphore } from "../../model/semaphore";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
+import { serviceOfOneOff } from "../../model/task/one-off";
+import type { TaskSpec } from "../../model/task/task";
 import { workloadOf } from "../../model/task/task-labels";
 import { isIsolated } from "../../model/task/task-network";
 import { ControlError, seenBy } from "../../ports/control";
@@ -88,8 +90,10 @@ export class NetworkFramework implements Framework<NetworkCommands> {
     return [];
   }
 
-  task(): void {
-    this.news.taskChanged();
+  task(spec: TaskSpec): void {
+    // No definition has its owner's name, so even the table of a single scope changes.
+    if (serviceOfOneOff(spec) === undefined) this.news.taskChanged();
+    else this.news.definitionsChanged();
   }
 
   /** A job's present definition comes first in its list, and so last here. */

@@ -6,6 +6,7 @@ import { mainScope } from "../../model/node/scope-table";
 import { taskPortsOf } from "../../model/node/task-ports";
 import type { Resources } from "../../model/sharing/resources";
 import type { TaskRecord } from "../../model/task/task";
+import { serviceOfOneOff } from "../../model/task/one-off";
 import { addressOwnerOf } from "../../model/task/task-network";
 
 export interface ScopedNode {
@@ -36,7 +37,11 @@ export function scopeTablesOf(
   const scopes = new Map(declared);
   for (const { spec } of nodes.flatMap(({ tasks }) => tasks)) {
     const owner = addressOwnerOf(spec);
-    const known = withScopes.includes(spec.framework) ? before.get(owner) : mainScope;
+    const service = serviceOfOneOff(spec);
+    const ofService = service === undefined ? undefined : declared.get(`services/${service}`);
+    const known = withScopes.includes(spec.framework)
+      ? (ofService ?? before.get(owner))
+      : mainScope;
     if (!scopes.has(owner) && known !== undefined) scopes.set(owner, known);
   }
   if (new Set(scopes.values()).size > 1)

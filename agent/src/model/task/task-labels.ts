@@ -11,6 +11,8 @@ export const taskLabels = {
   runTime: "covey.run-time",
   /** The task is a one-off of its job, with these streams: `stdout,stdin,tty`. */
   oneOff: "covey.one-off",
+  /** The service whose definition the one-off has, in place of a job's. */
+  oneOffOfService: "covey.one-off-of-service",
   /** Nodes that keep a copy of the end of the task's output, `n2,n3`. */
   outputCopies: "covey.output-copies",
   /** How much each copy holds. */

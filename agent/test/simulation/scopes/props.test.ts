@@ -229,6 +229,7 @@ it.each([
 describe("a container that has left for its node", () => {
   beforeAll(async () => {
     await site.store("jobs", { name: "out", image: "app:1", network: "host" });
+    await site.store("services", { name: "outer", image: "app:1", network: "host" });
     await site.must({
       method: "POST",
       path: "/v2/apps",
@@ -237,6 +238,7 @@ describe("a container that has left for its node", () => {
   });
 
   it.each([
+    ["POST", "/v1/services/outer/one-offs", { command: ["sh"], key: "k" }],
     ["POST", "/v1/jobs/out/one-offs", { command: ["sh"], key: "k" }],
     ["POST", "/v1/jobs/out/runs", { args: ["--evil"] }],
     ["POST", "/v1/jobs/out/runs", { env: { LD_PRELOAD: "evil" } }],

@@ -39,7 +39,7 @@ const verdicts = {
   empty: words("problems images domains frameworks listOffers roles judgeSurvival"),
   /** The key may use it for its own thing, and not for production's. */
   own: words(`logs taskLines readStats service putService restartService promoteService rollBack
-    beginMaintenance endMaintenance
+    beginMaintenance endMaintenance startServiceOneOff
     renewCertificate serviceHistory dryRun why serviceUsage endedInstances serviceLines image putImage
     deleteImage volume putVolume actOnVolume beginImport continueImport cancelImport job putJob whyJob
     pauseJob resumeJob backfill runs requestRun run stopRun retryRun runOutput startOneOff oneOff putOwner
@@ -71,6 +71,7 @@ function inputsOf(scope: string, name: string): Record<string, object | string> 
     actOnVolume: { action: "snapshot" },
     backfill: { from: "2026-01-01T00:00:00Z", to: "2026-01-02T00:00:00Z" },
     startOneOff: { command: ["sh"], key: "k" },
+    startServiceOneOff: { command: ["sh"], key: "k" },
     putOwner: { id: "thief", stack: "thief" },
     putFence: { cloud: "hetzner", secret: "s", servers: [{ node: "n1", id: "1" }] },
     putSurvival: { servers: 0 },

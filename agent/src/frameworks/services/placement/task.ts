@@ -6,6 +6,7 @@ import { labelsOfTags, taskLabels } from "../../../model/task/task-labels";
 import { type TaskPort, type TaskSpec, type TaskTerms, templateOf } from "../../../model/task/task";
 import { limitsOf } from "../../../model/task/usual-limits";
 import { placedLabels } from "../../kit/known-task";
+import { envOnNode } from "../../kit/node-env";
 import type { Candidate } from "../../kit/placement";
 import type { ServiceState } from "../state/service-state";
 
@@ -37,7 +38,7 @@ export function taskBuilder(
       ports,
       image,
       command: spec.command,
-      env: envOf(spec, room),
+      env: envOnNode(spec, attributes),
       cpus: spec.cpus,
       memMiB: spec.memMiB,
       memLimitMiB,
@@ -58,17 +59,6 @@ function moreFieldsOf(spec: ServiceSpec): object | undefined {
     templateOf(spec.formerSecrets ? { ...spec, provision: withFormerFiles(spec) } : spec);
   const { memLimitMiB, container, ...more } = others;
   return Object.keys(more).length === 0 ? undefined : more;
-}
-
-function envOf(spec: ServiceSpec, { attributes }: Candidate): TaskSpec["env"] {
-  const { env } = spec;
-  if (!spec.nodeEnv) return env;
-  const valueOf = new Map(Object.entries(attributes));
-  const ofNode = Object.entries(spec.nodeEnv).flatMap(([variable, attribute]) => {
-    const value = valueOf.get(attribute);
-    return value === undefined ? [] : [[variable, value] as const];
-  });
-  return { ...env, ...Object.fromEntries(ofNode) };
 }
 
 /** The first instance's build of the image: the tag may name another build by now. */
