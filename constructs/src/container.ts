@@ -114,8 +114,8 @@ export function containerConfig(title: string, options: ContainerOptions): Servi
   const { capAdd, capDrop, stopSignal, devices, dnsSearch, entrypoint, logDriver, ...same } = words;
   return {
     ...same,
-    ...(capAdd && { capAdd: capabilities(capAdd) }),
-    ...(capDrop && { capDrop: capabilities(capDrop) }),
+    ...(capAdd && { capAdd: capabilities(listOf("capAdd", capAdd)) }),
+    ...(capDrop && { capDrop: capabilities(listOf("capDrop", capDrop)) }),
     ...(stopSignal !== undefined && { stopSignal: withoutPrefix("SIG", stopSignal) }),
     ...(devices && { devices: listOf("devices", devices) }),
     ...(dnsSearch && { dnsSearch: listOf("dnsSearch", dnsSearch) }),

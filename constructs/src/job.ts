@@ -4,7 +4,7 @@ import type { Duration } from "./duration";
 import type { Construct } from "./engine";
 import { Job as JobResource } from "./generated/job";
 import type { JobKeep } from "./generated/job";
-import { holdsAny, isLate, whenKnown } from "./late";
+import { holdsAny, isLate, listOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Node } from "./node";
@@ -107,7 +107,7 @@ export class Job extends Workload {
     super(scope, id, "job", config);
     const { after = [], schedule, beforeUpdate: first } = config;
     this.schedule = schedule;
-    this.after = whenKnown(after, (known) =>
+    this.after = whenKnown(listOf("after", after), (known) =>
       known.map((one) => (typeof one === "object" ? one.name : one)),
     );
     if (schedule && holdsAny(this.after))

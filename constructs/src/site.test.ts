@@ -55,6 +55,13 @@ describe("a program that runs without a type check", () => {
     expect(add(props)).toThrow(`${prop} is "shop.org", but must be a list`);
   });
 
+  it("is told that a job's after is a list", () => {
+    const props: object = { after: "load" };
+    expect(() => cluster.addJob("report", { image: "a", ...props })).toThrow(
+      'after is "load", but',
+    );
+  });
+
   it.each(["1.2.3", "7", "0x7f.1", "010.0.0.1", "a.org\nb.org", "a\t.org", "a.org b.org"])(
     "gets no other domain than it has typed for %j",
     (domain) => {
