@@ -61,7 +61,7 @@ describe("names of a compose project", () => {
       expect.stringMatching(/^shop-blog-data-\w{4}$/),
     ]);
     expect(summary).toContainEqual(
-      expect.stringMatching(/^volume web\/data, volume blog\/data: name: .*set renamedFrom/),
+      expect.stringMatching(/^TODO volume web\/data, volume blog\/data: name: .*set renamedFrom/),
     );
   });
 

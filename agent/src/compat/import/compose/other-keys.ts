@@ -33,7 +33,7 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^volumes\[/, "mounts do not propagate between containers and the node"],
   [
     /^networks\..*\.internal$/,
-    "its containers can reach the Internet: if they must not, limit the nodes' outgoing traffic in your provider's firewall",
+    "its containers can reach the Internet: if they must not, give them nodes of their own by a constraint, and limit those nodes' outgoing traffic in your provider's firewall",
   ],
   [/^gpus|^deploy\.resources\.reservations\.devices/, "ask for GPUs by the prop gpus"],
 ];

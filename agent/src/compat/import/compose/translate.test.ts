@@ -353,7 +353,7 @@ test.each<[object, RegExp]>([
   [socket, /change the settings that use those, and set everywhere/],
   [{ ...socket, deploy: { mode: "global" } }, /change the settings that use those$/],
   [{ ...socket, command: "watch --swarm" }, /no Swarm: list the service's targets/],
-  [{ networks: ["closed"] }, /Internet: if they must not, limit/],
+  [{ networks: ["closed"] }, /Internet: if they must not, give them nodes of their own/],
   [{ ports: ["8500:80"] }, /Covey has that port: publish another/],
   [{ ports: ["54:54/udp", "55:54/udp"] }, /send its clients to 54:54\/udp$/],
 ])("the TODO for %j names an action", (keys, action) => {

@@ -147,6 +147,13 @@ export class Balancers {
   }
 }
 
+/** A load balancer cannot have this port, and neither can a task on the host's network. */
+export const nameServer = {
+  port: 53,
+  advice:
+    "Covey's name server has port 53: to serve it, run the app on a bridge, and give its ports hostPort: 53",
+} as const;
+
 type Problem = readonly [why: string, kind: Finding["kind"]];
 
 function noteUnserved({ app: { app }, index }: Route, labels: Labels): void {
@@ -216,6 +223,7 @@ function portProblem(
 ): Problem | undefined {
   if (app.service.ports?.[index]?.hostPort === port)
     return [`the app itself has port ${port} on its nodes, so no listener does`, "harmless"];
+  if (port === nameServer.port) return [nameServer.advice, "refused"];
   if (port >= taskPorts.first && port <= taskPorts.last)
     return [`nodes give port ${port} to tasks: add a listener with another one`, "refused"];
   if (other?.only) return [`${other.only.app.app.id} has the listener on port ${port}`, "refused"];

@@ -402,8 +402,57 @@ it.each(["REDIRECT_TO_HTTPS", "USE_HSTS"])("%s is a TODO only if it is on", (lab
   expect(["false", "", "true"].map(todosAt)).toEqual([0, 0, 1]);
 });
 
-it.each(["/${STAGE}/a", "/{{ stage }}/a", "<name>"])("the id %s is refused as a template", (id) => {
+it.each([
+  "/${STAGE}/a",
+  "/{{ stage }}/a",
+  "<name>",
+  "/${env.STAGE}/a",
+  "/${STAGE:-dev}/a",
+  "/{{ .Values.id }}",
+  "/<%= id %>",
+  "/%STAGE%/a",
+  "/@stage@/a",
+  "/#{stage}/a",
+  "/$(STAGE)/a",
+])("the id %s is refused as a template", (id) => {
   expect(() => imported(app(id))).toThrow("The file is a template: fill in its ids");
   expect(() => imported({ id, apps: [app("a")] })).toThrow("The file is a template");
   expect(() => imported(app("/Stage/a"))).toThrow(/digit$/);
+});
+
+describe("a folder of the host", () => {
+  const mounting = (hostPath: string, mode: string, more: object = {}) => ({
+    id: "wiki",
+    container: { docker: { image: "a" }, volumes: [{ containerPath: "/d", hostPath, mode }] },
+    ...more,
+  });
+  const pinned = 'Constraint.cluster("node", cluster.nodes[0]?.name)';
+
+  it.each<[string, string, object, boolean, RegExp | undefined]>([
+    ["/srv/wiki", "RW", {}, true, /only on the first node.*put \/srv\/wiki on that node/],
+    ["/srv/wiki", "RW", { constraints: [["hostname", "UNIQUE"]] }, true, /on that node/],
+    ["/srv/wiki", "RW", { instances: 2 }, false, /another node's \/srv\/wiki: mount a volume/],
+    ["/srv/wiki", "RW", { constraints: [["rack", "LIKE", "a"]] }, false, /mount a volume/],
+    ["/srv/wiki", "RW", { constraints: [["hostname", "CLUSTER", "10.0.0.1"]] }, false, /put /],
+    ["/srv/wiki", "RO", {}, false, /put \/srv\/wiki on the nodes/],
+    ["/var/log/wiki", "RW", {}, false, /put \/var\/log\/wiki on the nodes/],
+    ["/var/run/docker.sock", "RW", {}, false, undefined],
+    ["/etc/localtime", "RO", {}, false, undefined],
+  ])("%s as %s with %j is pinned: %s", (path, mode, more, isPinned, todo) => {
+    const json = mounting(path, mode, more);
+    expect(oneLine(json).includes(pinned)).toBe(isPinned);
+    expect(todosOf(json).filter((line) => line.includes("container.volumes"))).toEqual(
+      todo ? [expect.stringMatching(todo)] : [],
+    );
+  });
+});
+
+it.each<object>([
+  { ...onHost, portDefinitions: [{ port: 53, protocol: "udp,tcp" }] },
+  { ...onHost, portDefinitions: [{ port: 53, protocol: "udp" }] },
+  mapped({ servicePort: 53 }),
+  { labels: { HAPROXY_GROUP: "external", HAPROXY_0_PORT: "53" } },
+])("%j gets no listener on the name server's port, and one TODO with the way to it", (more) => {
+  expect(oneLine(app("dns", more))).not.toContain("addLoadBalancer");
+  expect(todosOf(app("dns", more)).filter((line) => line.includes("hostPort: 53"))).toHaveLength(1);
 });

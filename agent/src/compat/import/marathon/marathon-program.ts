@@ -28,8 +28,9 @@ import {
   type Route,
 } from "./balancers";
 import { fetchedFiles, isRegistryLogin } from "./fetched-files";
+import { hostPathsOf } from "./host-paths";
 import { linksAmong } from "./links";
-import { hasPlaceholder, Placeholders } from "./placeholders";
+import { looksLikeTemplate, Placeholders } from "./placeholders";
 import { withPublicPorts } from "./public-ports";
 import {
   checkFields,
@@ -56,7 +57,7 @@ function appsOf({ name, json }: Source): ImportedApps {
     return importApps(json);
   } catch (cause) {
     if (!(cause instanceof InvalidDefinition)) throw cause;
-    const advice = hasPlaceholder(cause.message)
+    const advice = looksLikeTemplate(cause.message)
       ? ". The file is a template: fill in its ids, for example with envsubst, and import the result"
       : "";
     throw new UsageError(`${name}: ${cause.message.replace(/^: /, "")}${advice}`, { cause });
@@ -130,10 +131,12 @@ class AppWriter {
     const { app, service } = imported;
     const { name } = service;
     const fetched = fetchedFiles(app);
+    const hostPaths = hostPathsOf(imported);
     const findings = [
       ...imported.findings.filter(({ topic }) => !topic),
       ...fetched.findings,
       ...linked.findings,
+      ...hostPaths.findings,
       ...this.balancers.add(imported),
     ];
     const opened = withPublicPorts(imported, this.balancers);
@@ -159,7 +162,7 @@ class AppWriter {
         })),
       ),
       ...checkFields(imported, this.program),
-      ...policyFields(service),
+      ...policyFields(service, hostPaths.pin),
       container: containerFields(service, this.program),
       dependsOn: filled(this.dependenciesOf(imported, findings)),
     };
@@ -286,7 +289,7 @@ class AppWriter {
       const { id, plain } = volumeClaim(imported, own, target);
       const name = this.volumeNames.get(id) ?? "";
       if (name !== plain)
-        findings.push({ path: "container.volumes", why: renamedRemark(plain), kind: "changed" });
+        findings.push({ path: "container.volumes", why: renamedRemark(plain), kind: "unmet" });
       const guess = sizeMiB === undefined ? ", and its size is a guess" : "";
       const why = `volume '${name}' starts empty${guess}: copy the data of '${own}' with 'covey volumes import'`;
       findings.push({ path: "container.volumes", why, kind: "unmet" });

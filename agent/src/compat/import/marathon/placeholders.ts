@@ -14,8 +14,9 @@ export function hasOtherTemplate(image: string): boolean {
   return /[$<{]/.test(image.replace(placeholder, ""));
 }
 
-export function hasPlaceholder(text: string): boolean {
-  return text.search(placeholder) >= 0;
+/** Also the forms that no variable can replace, such as `${env.STAGE}`, `{{ .Values.id }}` and `%ID%`. */
+export function looksLikeTemplate(text: string): boolean {
+  return text.search(placeholder) >= 0 || /[$#%]\{|\$\(|\{[{%]|<%|([%@])\w[\w.]*\1/.test(text);
 }
 
 /** Hides the placeholders of a URL from a parser. `restore` brings them back in its results. */

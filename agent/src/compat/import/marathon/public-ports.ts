@@ -1,7 +1,7 @@
 /** Mesos had no firewall. Covey's closes each port of a task that is not public. */
 import type { Finding } from "../../marathon/findings";
 import type { ImportedApp } from "./apps";
-import { type Balancers, isRestricted } from "./balancers";
+import { type Balancers, isRestricted, nameServer } from "./balancers";
 
 const closed = "the firewall closes this port: if outsiders use it, set public or add a listener";
 
@@ -13,7 +13,9 @@ export function withPublicPorts(
   const { app, service } = imported;
   const open = new Set<number | undefined>();
   const isDirect = isReachedDirectly(imported);
-  const findings = app.ports.flatMap(({ path, hostPort }, index): Finding[] => {
+  const findings = app.ports.flatMap(({ path, hostPort, servicePort }, index): Finding[] => {
+    if (servicePort === nameServer.port && hostPort === 0)
+      return [{ path, why: nameServer.advice, kind: "refused" }];
     if (hostPort > 0 && !isRestricted(app.labels, index)) {
       open.add(hostPort);
       return [{ path, why: `port ${hostPort} is public`, kind: "harmless" }];

@@ -64,10 +64,10 @@ export function checkFields({ service }: ImportedApp, program: Program): Fields 
   return { health: checkOf(health), readiness: isUnchecked ? false : checkOf(readiness) };
 }
 
-export function policyFields(service: ServiceInput): Fields {
+export function policyFields(service: ServiceInput, pin: Value): Fields {
   const { constraints = [], update, exclusive, killGraceMs } = service;
   return {
-    constraints: filled(constraints.map(constraintOf)),
+    constraints: filled([...(pin ? [pin] : []), ...constraints.map(constraintOf)]),
     update,
     exclusive,
     killGraceMs,

@@ -2,6 +2,7 @@
 import { isAbsolute, resolve } from "node:path";
 import { isScratchByName, plainFolder } from "../../../../model/task/image-folders";
 import { provisionLimits } from "../../../../model/task/limits";
+import { isOfSystem, isOnEveryNode, timezoneFile } from "../../node-paths";
 import { type Context, isGlobal, isWithin, pathFrom } from "../context";
 import type { Images } from "../images";
 import { isCache, undeclaredData } from "../known-images";
@@ -14,8 +15,6 @@ import { isBuiltIn } from "./source-code";
 
 type Choice = Pick<Fate, "kind" | "note" | "todo">;
 
-const ofSystem =
-  /^\/(?:$|(?:proc|sys|dev|run|boot|tmp|lib|usr\/(?:src|share\/zoneinfo)|var\/(?:run|log|lib\/docker))(?:\/|$)|etc\/(?:localtime|timezone|hostname|hosts|machine-id|os-release|passwd|group|ssl)\b)|\.sock$/;
 const looksLikeFile = /[^/.]\.(?!d$)[a-z]\w{0,7}$|[A-Z][a-z]+file$/;
 /** The programs that read these paths never write them, so people leave out `:ro`. */
 const onlyRead = {
@@ -105,7 +104,7 @@ function fateOf(context: Context, member: Member, mount: Mount, images: Images):
   const path = resolve(source.text);
   if (mount.relative || isWithin(context.project.directory, path))
     return { mount, source: path, origin: "project", ...ofProject(context, member, mount, images) };
-  if (ofSystem.test(path)) return { ...plain, ...ofNode(member, path) };
+  if (isOfSystem(path)) return { ...plain, ...ofNode(member, path) };
   return { mount, source: path, origin: "host", ...ofHost(member, mount, path) };
 }
 
@@ -128,7 +127,22 @@ function anonymous({ service }: Member, mount: Fate["mount"]): Fate {
 function ofNode({ service }: Member, path: string): Choice {
   if (path.startsWith("/var/lib/docker/volumes"))
     return { kind: "node", todo: `Covey's volumes are not in ${path}: mount them` };
-  if (!path.endsWith("/docker.sock")) return { kind: "node" };
+  if (path === timezoneFile) {
+    const hasZone =
+      service.environment.has("TZ") ||
+      service.volumes.some(({ target }) => target === "/etc/localtime");
+    const why = "it is left out, because many systems lack this file";
+    return hasZone
+      ? { kind: "none", note: why }
+      : { kind: "none", todo: `${why}: set TZ in env, as in Europe/Berlin` };
+  }
+  if (path.endsWith("/docker.sock")) return ofDockerSocket(service);
+  return isOnEveryNode(path)
+    ? { kind: "node" }
+    : { kind: "node", todo: `put ${path} on the nodes that may run the service` };
+}
+
+function ofDockerSocket(service: Member["service"]): Choice {
   const asksSwarm =
     service.deploy.constraints.some(({ text }) => text.includes("manager")) ||
     service.command?.some(({ text }) => /swarm/i.test(text)) === true;

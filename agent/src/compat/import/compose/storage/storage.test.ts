@@ -274,12 +274,45 @@ test("a folder that people use is a TODO, and a search index gets a volume", () 
   expect(of("index")).toContain('.at("/usr/share/elasticsearch/data"');
 });
 
-test("each writable folder of the host is a TODO, unless a database keeps its files there", () => {
-  const { todos } = imported({
-    web: mounting("/srv/music:/music"),
-    db: { image: "postgres:17", volumes: ["/srv/pg:/var/lib/postgresql/data"] },
+test.each([
+  ["/srv/music:/m", image, 1, 1],
+  ["/srv/files:/downloads", image, 1, 1],
+  ["/mnt/disk2/app:/data", image, 1, 1],
+  ["/srv/app/cache:/cache", image, 0, 1],
+  ["/opt/app/config:/config", image, 0, 1],
+  ["/mnt/pg:/var/lib/postgresql/data", "postgres:17", 0, 0],
+])("the host's folder %s of %s has %i TODO among %i remarks on people", (mount, of, todo, all) => {
+  const { todos, summary } = imported({ web: { image: of, volumes: [mount] } });
+  expect(todos("folder")).toHaveLength(todo);
+  expect(summary.filter((line) => line.includes("only containers reach"))).toHaveLength(all);
+});
+
+describe("a path of the system that a node may lack", () => {
+  const timezone = "/etc/timezone:/etc/timezone:ro";
+
+  test.each<[object, number]>([
+    [mounting(timezone), 1],
+    [mounting(timezone, "/etc/localtime:/etc/localtime:ro"), 0],
+    [{ ...mounting(timezone), environment: { TZ: "Asia/Tokyo" } }, 0],
+  ])("is left out if it is the time zone's name: %j has %i TODO", (web, count) => {
+    const { todos, of, summary } = imported({ web });
+    expect(of("web")).not.toContain('source: "/etc/timezone"');
+    expect(summary.join()).toContain("many systems lack this file");
+    expect(todos("volumes")).toHaveLength(count);
   });
-  expect(todos("folder")).toEqual([expect.stringMatching(/^TODO volume music: /)]);
+
+  test.each([
+    ["/var/log/nginx", 1],
+    ["/tmp/work", 1],
+    ["/run/php/fpm.sock", 1],
+    ["/var/log", 0],
+    ["/run/udev", 0],
+    ["/sys/fs/cgroup", 0],
+  ])("is mounted, and %s has %i TODO", (path, count) => {
+    const { todos, of } = imported({ web: mounting(`${path}:/there`) });
+    expect(of("web")).toContain(`source: "${path}"`);
+    expect(todos("volumes")).toHaveLength(count);
+  });
 });
 
 describe.each([

@@ -16,7 +16,12 @@ const sizesMiB = { filled: 128, other: 1024 };
 /** A copy of a running database may be corrupt, so no deploy takes one along unasked. */
 const ofDatabase = /(?:PG_VERSION|ibdata1|WiredTiger|\.rdb|\.aof|-wal|MANIFEST-\d+|node\.lock)$/;
 
-const forPeople = /^(?:consume|imports?|exports?|watch|inbox|downloads?|backups?)$/i;
+/** People and scripts bring files to such folders, or take them from there. */
+const forExchange = /^(?:consume|imports?|exports?|watch|inbox|downloads?|backups?)$/i;
+/** On the host, collections are theirs too, and whatever is in a home or on a further disk. */
+const ofCollection =
+  /^(?:media|music|movies|videos|tv|photos|pictures|books|documents|shared?|public|www)$/i;
+const ofPeople = /^\/(?:home|Users|mnt|media|volume\d)\//;
 
 export interface Use extends Fate {
   readonly member: Member;
@@ -43,15 +48,11 @@ export class Volumes {
     const { id, plain: name, fuller } = this.claimOf(first);
     const [label, plain] = [this.labels.of(id), this.labels.plain(name)];
     const notes = new Notes(program, `volume ${label === plain ? name : fuller}`);
-    if (label !== plain) notes.add("name", renamedRemark(plain));
+    if (label !== plain) notes.todo("name", renamedRemark(plain));
     const command = `covey volumes import ${label}`;
     if (origin === "named") this.noteNamed(notes, source, command);
     if (origin === "anonymous") this.noteAnonymous(notes, first, command);
-    else if (mayServePeople(first))
-      notes.todo(
-        "folder",
-        "only containers reach a volume: if people or scripts use this folder, mount a node's by container.volumes",
-      );
+    else noteReach(notes, first);
     const fillFrom = ["project", "host"].includes(origin) && this.filling(notes, first, command);
     const props = notes.above({
       size: size(fillFrom ? sizesMiB.filled : sizesMiB.other),
@@ -134,9 +135,18 @@ export class Volumes {
 }
 
 /** Any folder of the host may be shared with people or scripts, unless a database keeps its files there. */
-function mayServePeople({ origin, source, member }: Use): boolean {
-  if (origin === "host") return !runsStore(member.service);
-  return origin === "project" && forPeople.test(basename(source));
+function noteReach(notes: Notes, { origin, source, member, mount }: Use): void {
+  const isOfHost = origin === "host" && !runsStore(member.service);
+  if (!isOfHost && origin !== "project") return;
+  const names = [...source.split("/"), basename(mount.target)];
+  const isLikely = isOfHost
+    ? ofPeople.test(source) || names.some((one) => forExchange.test(one) || ofCollection.test(one))
+    : forExchange.test(basename(source));
+  if (isLikely || isOfHost)
+    notes[isLikely ? "todo" : "add"](
+      "folder",
+      "only containers reach a volume: if people or scripts use this folder, mount a node's by container.volumes",
+    );
 }
 
 function noteData(notes: Notes, hasData: boolean, command: string): void {
