@@ -7,7 +7,6 @@ import { execMessageBytesMax } from "../../contract/index";
 import { exitToNode } from "../../model/access/exits";
 import { jobLimits, jobsRole } from "../../model/job";
 import { everyRole } from "../../model/principal";
-import { servicesRole } from "../../model/sharing/role";
 import { serviceOfOneOff } from "../../model/task/one-off";
 import { servicesRole } from "../../model/sharing/role";
 import type { Control } from "../../ports/control";

@@ -12,6 +12,7 @@ const zone = fc.constantFrom("UTC", "Europe/Berlin", "America/St_Johns", "Asia/K
 
 it.each([
   ["1h30m", "2027-03-05T22:00:00Z"],
+  ["Now", "2027-03-05T23:30:00Z"],
   ["1.5h", "2027-03-05T22:00:00Z"],
   [" 2 Days ago ", "2027-03-03T23:30:00Z"],
   ["999999d", "1970-01-01T00:00:00Z"],

@@ -11,11 +11,12 @@ export interface Reader {
 export const momentExamples = "30m, 1h30m, 3d, 14:05, 2026-03-01 or 2026-03-01T14:05:00Z";
 
 /**
- * The calendar time of a text: a length of time before now (`1h30m`, `2 days ago`), a time of today
+ * The calendar time of a text: `now`, a length of time before now (`1h30m`, `2 days ago`), a time of today
  * (`14:05`), or a date as `readLocalTime` reads it.
  */
 export function readMoment(typed: string, { nowMs, timeZone }: Reader): Reading {
   const text = typed.trim();
+  if (/^now$/i.test(text)) return { value: nowMs };
   const length = readDuration(text.replace(/\s+ago$/i, ""));
   // Covey has kept nothing from before 1970, and dates end at some point.
   if ("value" in length) return { value: Math.max(0, nowMs - length.value) };
