@@ -1440,7 +1440,7 @@ export interface JobContainer {
   */
   readonly logDriver?: JobContainerLogDriver;
   /**
-  * How much output is kept. Default: 3 files of 10 MiB.
+  * How much output is kept. Default: 3 files of 10 MiB. With a log driver that sends it away, Docker always keeps 5 files of 20 MB.
   */
   readonly logs?: JobContainerLogs;
   /**

@@ -1850,7 +1850,7 @@ export interface ServiceContainer {
   */
   readonly logDriver?: ServiceContainerLogDriver;
   /**
-  * How much output is kept. Default: 3 files of 10 MiB.
+  * How much output is kept. Default: 3 files of 10 MiB. With a log driver that sends it away, Docker always keeps 5 files of 20 MB.
   */
   readonly logs?: ServiceContainerLogs;
   /**
