@@ -212,7 +212,11 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     const receiver = createServer((socket) => socket.on("error", () => undefined).resume());
     await once(receiver.listen(0, engine.address), "listening");
     const { port } = receiver.address() as AddressInfo;
-    const options = [{ name: "syslog-address", value: `tcp://${engine.address}:${port}` }];
+    const options = [
+      { name: "syslog-address", value: `tcp://${engine.address}:${port}` },
+      // Otherwise Docker drops lines of a burst from its copy.
+      { name: "mode", value: "blocking" },
+    ];
     // 24 MB fill Docker's first file. Each long line has several parts.
     const script = `for i in $(seq 600); do printf '%40000s\\n' "$i"; done; sleep 1; echo; echo crash >&2; sleep 0.1; printf end`;
     const container = {

@@ -175,18 +175,20 @@ describe("a one-off of a service", () => {
   }
 
   it("has the service's container and constraints, and is no instance", async () => {
+    bench.agent("n3").attributes = { rack: "r3" };
+    await bench.changeMaster();
     await put({
-      ...{ env: { STAGE: "prod" }, nodeEnv: { NODE: "node" }, memMiB: 300, tags: ["a"] },
+      ...{ env: { STAGE: "prod" }, nodeEnv: { RACK: "rack" }, memMiB: 300, tags: ["a"] },
       provision: { secrets: { key: "hunter2" } },
       ports: [{ name: "web", containerPort: 80 }],
-      health: { kind: "tcp" },
+      health: { kind: "tcp", port: "web" },
       constraints: [{ attribute: "node", operator: "CLUSTER", value: "n3" }],
     });
     await startOf();
     expect(bench.nodesOf(own)).toEqual(["n3"]);
     const spec = launched(own);
     expect(spec).toMatchObject({ image: "shop:1", command: ["sh"], memMiB: 300, ports: [] });
-    expect(spec?.env).toEqual({ STAGE: "prod", NODE: "n3", A: "1" });
+    expect(spec?.env).toEqual({ STAGE: "prod", RACK: "r3", A: "1" });
     expect(JSON.stringify(spec?.provision)).toContain("hunter2");
     const { health, readiness, catalogName, labels } = spec ?? {};
     expect([health ?? readiness ?? catalogName ?? labels?.["covey.service"]]).toEqual([undefined]);
@@ -220,6 +222,13 @@ describe("a one-off of a service", () => {
     expect(table && hasOwner(table, "jobs/prod-web")).toBe(true);
     const owners = table?.kind === "several" ? table.scopes.map((one) => one.owners) : [];
     expect(owners).toEqual(scope === "prod" ? [] : [["jobs/prod-web", "services/prod-web"]]);
+  });
+
+  it("waits for the upgrade of an agent that would not guard its secrets", async () => {
+    await put();
+    bench.agent("n3").version = "0.5.0";
+    await bench.changeMaster();
+    await expect(startOf()).rejects.toThrow("upgrade first the agents of n3 (0.5.0)");
   });
 
   it("is refused for a missing service, and for one that has a job's name", async () => {
