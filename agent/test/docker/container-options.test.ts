@@ -235,11 +235,14 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     // No notice says that lines may be missing.
     expect(texts).toEqual([...Array.from({ length: 600 }, (_, i) => `${i + 1}`), "crash", "end"]);
     expect(() => docker("logs", "--tail=1", String(engine.inspect(spec, ".Id")))).toThrow();
-    // A difference of megabytes would take minutes to print.
+    // A difference of megabytes would take minutes to print. Docker 20.10 loses the end of a long line.
     const brief = (all: typeof byDocker) =>
       all.map((lines) =>
-        lines.map((one) => ({ ...one, text: [one.text.length, one.text.trim()] })),
+        lines.map((one) => [one.time, one.stream, one.text.length, one.text.trim()]),
       );
-    expect(brief(await read(sinceMs))).toEqual(brief(byDocker));
+    const fromDisk = await read(sinceMs);
+    expect(brief(fromDisk)).toEqual(brief(byDocker));
+    const ends = fromDisk[0]?.filter(({ isEnd }) => isEnd).map(({ text }) => text.trim());
+    expect(ends?.slice(598, 602)).toEqual(["599", "600", "", "crash"]);
   });
 });

@@ -1,5 +1,5 @@
 import { JobsBench } from "../../../test/benches/jobs-bench";
-import { nodeInfo } from "../../../test/samples/specs";
+import { member, nodeInfo } from "../../../test/samples/specs";
 import { type OneOffView, serviceSchema, toServiceSpec } from "../../contract/index";
 import { backupJob, backupVariable } from "../../model/backup/backup";
 import { hasOwner } from "../../model/node/scope-table";
@@ -226,8 +226,8 @@ describe("a one-off of a service", () => {
 
   it("waits for the upgrade of an agent that would not guard its secrets", async () => {
     await put();
-    bench.agent("n3").version = "0.5.0";
-    await bench.changeMaster();
+    const old = member("n3");
+    bench.members.set("n3", { ...old, record: { ...old.record, version: "0.5.0" } });
     await expect(startOf()).rejects.toThrow("upgrade first the agents of n3 (0.5.0)");
   });
 

@@ -29,7 +29,7 @@ export async function readCachedLog(
     const file = await fileOf(folder, files.length);
     if (!file) break;
     files.push(file);
-    for (const _ of entriesIn(file)) count++;
+    count += entriesIn(file).reduce((sum) => sum + 1, 0);
   } while (count < tail && files.length < cacheLimits.files);
   if (files.length === 0) return undefined;
   return linesOf(files.reverse(), count - tail, Number(since));

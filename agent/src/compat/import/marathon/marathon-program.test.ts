@@ -438,7 +438,7 @@ describe("a folder of the host", () => {
     ["/var/log/wiki", "RW", {}, false, /put \/var\/log\/wiki on the nodes/],
     ["/var/run/docker.sock", "RW", {}, false, undefined],
     ["/etc/localtime", "RO", {}, false, undefined],
-  ])("%s as %s with %j is pinned: %s", (path, mode, more, isPinned, todo) => {
+  ])("%s as %s with %j is pinned: %s", (...[path, mode, more, isPinned, todo]) => {
     const json = mounting(path, mode, more);
     expect(oneLine(json).includes(pinned)).toBe(isPinned);
     expect(todosOf(json).filter((line) => line.includes("container.volumes"))).toEqual(
