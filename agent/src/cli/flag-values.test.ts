@@ -82,7 +82,7 @@ it("every flag that reads its time takes units, and none asks for seconds", () =
   ];
   const all = optionsOf(program);
   expect(all.filter(({ flags }) => /<(seconds|minutes|ms)>/.test(flags))).toEqual([]);
-  const timed = all.filter((one) => one.flags.endsWith("<time>") && "parseArg" in one);
+  const timed = all.filter((one) => one.flags.endsWith("<time>") && one.parseArg !== undefined);
   for (const one of timed) expect(() => one.parseArg?.<unknown>("1m 30.5s", 0)).not.toThrow();
   expect([...new Set(timed.map(({ long }) => long))].sort()).toEqual(
     "--deadline --max-wait --since --timeout --until --wait".split(" "),
