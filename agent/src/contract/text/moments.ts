@@ -2,7 +2,7 @@
 import { localTime, readLocalTime } from "../../lib/calendar/local-time";
 import { readDuration, type Reading } from "../../model/amounts";
 
-export interface Reader {
+interface Reader {
   readonly nowMs: number;
   /** The zone of a text that names none. */
   readonly timeZone: string;
