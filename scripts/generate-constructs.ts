@@ -47,6 +47,7 @@ async function generateConstructs(target: string): Promise<void> {
       adapt(join(target, folder, "index.ts"));
     }
     copyFromAgent("agent/src/lib/files/terraform-state.ts", target);
+    copyFromAgent("agent/src/model/amounts.ts", target);
   } finally {
     rmSync(work, { recursive: true, force: true });
   }

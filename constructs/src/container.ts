@@ -88,7 +88,10 @@ export interface ContainerOptions {
   readonly stopSignal?: string;
   /** Docker's own init as process 1. @default true */
   readonly init?: boolean | Late;
-  /** How much of the output is kept. @default 3 files of 10 MiB */
+  /**
+   * How much of the output is kept. With a log driver that sends it away, Docker always keeps 5 files of 20 MB.
+   * @default 3 files of 10 MiB
+   */
   readonly logs?: { readonly maxSize: Size; readonly maxFiles: number };
   /**
    * Where Docker sends the output. `covey logs` works with every driver.
@@ -111,16 +114,16 @@ export function containerConfig(title: string, options: ContainerOptions): Servi
   const { capAdd, capDrop, stopSignal, devices, dnsSearch, entrypoint, logDriver, ...same } = words;
   return {
     ...same,
-    ...(capAdd && { capAdd: capabilities(capAdd) }),
-    ...(capDrop && { capDrop: capabilities(capDrop) }),
+    ...(capAdd && { capAdd: capabilities(listOf("capAdd", capAdd)) }),
+    ...(capDrop && { capDrop: capabilities(listOf("capDrop", capDrop)) }),
     ...(stopSignal !== undefined && { stopSignal: withoutPrefix("SIG", stopSignal) }),
-    ...(devices && { devices: listOf(devices) }),
-    ...(dnsSearch && { dnsSearch: listOf(dnsSearch) }),
-    ...(entrypoint && { entrypoint: listOf(entrypoint) }),
+    ...(devices && { devices: listOf("devices", devices) }),
+    ...(dnsSearch && { dnsSearch: listOf("dnsSearch", dnsSearch) }),
+    ...(entrypoint && { entrypoint: listOf("entrypoint", entrypoint) }),
     ...(ulimits && { ulimits: itemsOf(ulimits) }),
     ...mapsConfig({ extraHosts, sysctls }),
     ...(shm && { shmMib: shm.toMebibytes() }),
-    ...(aliases && { aliases: listOf(aliases) }),
+    ...(aliases && { aliases: listOf("aliases", aliases) }),
     ...tmpfsConfig(title, { tmpfs, tmpfsOptions }),
     ...(volumes && { volumes: itemsOf(volumes) }),
     ...outputConfig({ logs, logDriver }),
@@ -141,7 +144,7 @@ function tmpfsConfig(
     tmpfs: Object.entries(tmpfs).map(([path, size]) => ({
       path,
       sizeMib: size.toMebibytes(),
-      ...(tmpfsOptions[path] && { options: listOf(tmpfsOptions[path]) }),
+      ...(tmpfsOptions[path] && { options: listOf(`tmpfsOptions["${path}"]`, tmpfsOptions[path]) }),
     })),
   };
 }

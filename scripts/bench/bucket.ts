@@ -21,9 +21,15 @@ const loads = [
   { name: "16 KiB", bytes: 16_384, count: 600 },
   { name: "1 MiB", bytes: 1_048_576, count: 100 },
 ];
+/** The second one shows how much of a gap comes from the volume's own file system. */
+const garages = [
+  { label: "", props: { port: 3900 } },
+  { label: " on directories", props: { port: 3910, form: "directory" } },
+] as const;
 const patience = { deadlineMs: 120_000, everyMs: 500 };
 
 type Key = readonly [id: string, secret: string];
+const keyByHand: Key = [`GK${"1".repeat(24)}`, "2".repeat(64)];
 type Rates = Readonly<Record<"uploads" | "downloads", number>>;
 
 /** Starts a container on the machine's network, and resolves to its name. */
@@ -42,10 +48,16 @@ export async function runBucketBench(rounds: number): Promise<Figure[]> {
       return name;
     };
     try {
-      const key = await deploy(project, image);
-      await startByHand(start, image, key);
-      const own = await startApp(start, app, 1, key);
-      return await measure([own, await startApp(start, app, 4, key)], rounds, signal);
+      const keys = await deploy(project, image);
+      const endpoints = [...garages.map(({ props }) => `${net}.1:${props.port}`), `${net}.4:3900`];
+      await startByHand(start, image);
+      const sites: Site[] = [];
+      for (const [at, endpoint] of endpoints.entries()) {
+        const site = { address: `${net}.${at + 10}`, port: 8000 };
+        await startApp(start, app, site, { endpoint, key: keys[at] ?? keyByHand });
+        sites.push(site);
+      }
+      return await measure(sites, rounds, signal);
     } finally {
       await attempt("docker", ["rm", "--force", ...containers]);
       done(await project.destroy());
@@ -61,7 +73,7 @@ function done({ code, text }: Outcome): string {
   return text;
 }
 
-async function deploy(project: TerraformProject, image: string): Promise<Key> {
+async function deploy(project: TerraformProject, image: string): Promise<Key[]> {
   const stack = new TerraformStack(new App({ outdir: join(tmpdir(), "out") }), "bench");
   const cluster = new Cluster(stack, "bench-bucket", { voters: 1, mesh: "lan" });
   for (const end of ends.covey)
@@ -69,18 +81,20 @@ async function deploy(project: TerraformProject, image: string): Promise<Key> {
       dataDir: join(tmpdir(), `n${end}`),
     });
   const disposable = { size: "2GiB", onDestroy: "delete", deleteAfter: "0m" } as const;
-  const media = cluster.addGarage("files", { image, ...disposable }).addBucket("media");
-  const value = `${media.accessKey} ${media.secretKey}`;
-  new TerraformOutput(stack, "key", { value, sensitive: true });
+  const keys = garages.map(({ props }) => {
+    const garage = cluster.addGarage(`files-${props.port}`, { image, ...disposable, ...props });
+    const media = garage.addBucket("media");
+    return [media.accessKey, media.secretKey];
+  });
+  new TerraformOutput(stack, "keys", { value: keys, sensitive: true });
   const { resource, output } = stack.toTerraform() as Record<string, Record<string, unknown>>;
   project.write(resource ?? {}, { output });
   done(await project.init());
   done(await project.apply());
-  const [id = "", secret = ""] = done(await project.terraform("output", "-raw", "key")).split(" ");
-  return [id, secret.trim()];
+  return JSON.parse(done(await project.terraform("output", "-json", "keys"))) as Key[];
 }
 
-async function startByHand(start: Start, image: string, key: Key): Promise<void> {
+async function startByHand(start: Start, image: string): Promise<void> {
   const members: string[] = [];
   for (const end of ends.byHand) {
     const folder = join(tmpdir(), `by-hand-${end}`);
@@ -102,8 +116,8 @@ async function startByHand(start: Start, image: string, key: Key): Promise<void>
   for (const words of [
     "layout apply --version 1",
     "bucket create media",
-    `key import --yes ${key.join(" ")}`,
-    `bucket allow --read --write --key ${key[0]} media`,
+    `key import --yes ${keyByHand.join(" ")}`,
+    `bucket allow --read --write --key ${keyByHand[0]} media`,
   ])
     await garage(members[0], words);
 }
@@ -117,16 +131,19 @@ function settingsFor(HOST: string): string {
   return readFileSync(file, "utf8").replaceAll(/\$(\w+)/g, (_, name: string) => values[name] ?? "");
 }
 
-async function startApp(start: Start, image: string, end: number, key: Key): Promise<Site> {
-  const site = { address: `${net}.${end + 10}`, port: 8000 };
+async function startApp(
+  start: Start,
+  image: string,
+  site: Site,
+  { endpoint, key }: { endpoint: string; key: Key },
+): Promise<void> {
   const env = [
-    ...[`LISTEN=${site.address}`, "S3_BUCKET=media", `AWS_ENDPOINT_URL=http://${net}.${end}:3900`],
+    ...[`LISTEN=${site.address}`, "S3_BUCKET=media", `AWS_ENDPOINT_URL=http://${endpoint}`],
     ...[`AWS_ACCESS_KEY_ID=${key[0]}`, `AWS_SECRET_ACCESS_KEY=${key[1]}`, `AWS_REGION=${region}`],
     ...["AWS_EC2_METADATA_DISABLED=true", "AWS_RESPONSE_CHECKSUM_VALIDATION=WHEN_REQUIRED"],
   ];
   await start([...env.map((one) => `--env=${one}`), image]);
   await waitFor("the app", patience, () => ratesOf(site, { bytes: 16_384, count: 100 }));
-  return site;
 }
 
 async function ratesOf(site: Site, load: object): Promise<Rates> {
@@ -146,19 +163,19 @@ async function measure(sites: Site[], rounds: number, signal: AbortSignal): Prom
         samples.get(site)?.push(await ratesOf(site, load));
       }
     for (const kind of ["uploads", "downloads"] as const) {
-      const [own = [], peer = []] = [...samples.values()].map((all) => all.map((one) => one[kind]));
-      const name = `${kind} of ${load.name}`;
-      const ratios = own.map((rate, round) => rate / (peer[round] ?? NaN));
-      figures.push(
-        {
-          name: `${name} a second`,
-          unit: "",
-          samples: own,
-          peer: { name: "by hand", samples: peer },
-        },
-        { name: `${name}, as a part of the rate by hand`, unit: "", samples: ratios, least: 0.9 },
-      );
+      const rates = [...samples.values()].map((all) => all.map((one) => one[kind]));
+      const peer = rates.at(-1) ?? [];
+      for (const [at, { label }] of garages.entries())
+        figures.push(...compared(`${kind} of ${load.name}${label}`, rates[at] ?? [], peer));
     }
   }
   return figures;
+}
+
+function compared(name: string, own: number[], peer: number[]): Figure[] {
+  const ratios = own.map((rate, round) => rate / (peer[round] ?? NaN));
+  return [
+    { name: `${name} a second`, unit: "", samples: own, peer: { name: "by hand", samples: peer } },
+    { name: `${name}, as a part of the rate by hand`, unit: "", samples: ratios, least: 0.9 },
+  ];
 }

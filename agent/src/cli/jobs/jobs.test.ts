@@ -1,5 +1,6 @@
 import { CommandLine } from "../../../test/benches/command-line";
 import { sampleAttempt, sampleJob, sampleRun } from "../../../test/samples/jobs";
+import { ControlError } from "../../ports/control";
 
 const hourMs = 3_600_000;
 let line: CommandLine;
@@ -111,8 +112,11 @@ describe("covey backfill", () => {
   });
 
   test.each([
-    [["--from", "yesterday"], /--from 'yesterday' is no time: write it as 2026-01-01, /],
-    [["--from", "2026-01-01", "--to", "2026-02-30"], /--to '2026-02-30' is no time/],
+    [["--from", "yesterday"], /--from is "yesterday", but must be a time such as 30m, /],
+    [
+      ["--from", "2026-01-01", "--to", "2026-02-30"],
+      /--to is "2026-02-30", but the calendar has no day/,
+    ],
     [[], /--from/],
   ])("refuses %j", async (options, words) => {
     const { code, error } = await line.run("backfill", "ingest", ...options);
@@ -131,4 +135,14 @@ test("covey retry and covey stop name the run", async () => {
     code: 1,
     error: expect.stringContaining("job 'ingest' has no run 'r9'") as string,
   });
+});
+
+test("a command waits for a new master that is still reading its store", async () => {
+  line.fake.jobs.views = [sampleJob("nightly")];
+  let refusals = 1;
+  line.fake.jobs.onCall = () => {
+    if (refusals-- > 0) throw new ControlError("recovering", "it is still reading the store");
+  };
+  expect(await line.run("jobs", "pause", "nightly")).toMatchObject({ code: 0, error: "" });
+  expect(refusals).toBeLessThan(0);
 });
