@@ -10,7 +10,6 @@ import { gunzip } from "node:zlib";
 import { Root } from "protobufjs";
 import type { OutputLine } from "../../../ports/task-output";
 import type { LogPart } from "./read-log";
-import { unixTime } from "./timed-frames";
 
 /** Docker accepts `cache-max-size` and `cache-max-file`, but uses neither (moby/moby, issue 45668). */
 export const cacheLimits = { files: 5, megabytes: 20 } as const;
@@ -54,7 +53,7 @@ async function* linesOf(
     for (const entry of entriesIn(file)) {
       if (count++ < skipped) continue;
       const line = lineIn(entry);
-      if (Number(unixTime(line.time)) >= sinceSeconds) lines.push(line);
+      if (secondsOf(line) >= sinceSeconds) lines.push(line);
       if (count % linesAtOnce !== 0) continue;
       if (lines.length > 0) yield lines;
       lines = [];
@@ -105,4 +104,8 @@ function lineIn(bytes: Buffer): OutputLine {
     text: line,
     isEnd: !part || part.last === true,
   };
+}
+
+function secondsOf({ time }: OutputLine): number {
+  return Number(`${Date.parse(`${time.slice(0, 19)}Z`) / 1000}.${time.slice(20, 29)}`);
 }
