@@ -27,6 +27,7 @@ import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./versions/canary-watch";
 import { CrashRecords } from "./versions/crash-records";
 import { earlierImages, useOf } from "./versions/earlier-images";
+import { EarlierVersions } from "./versions/earlier-versions";
 import { FolderChecks } from "./requests/folder-checks";
 import { FormerVersions } from "./requests/former-versions";
 import type { Request } from "./requests/request";
@@ -37,8 +38,6 @@ import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
 import { HomeRecords } from "./versions/home-records";
 import { type Change, History } from "./versions/history";
-import { withUsersOf } from "./versions/generated-users";
-import { withPasswordsOf } from "./versions/present-passwords";
 import { MemberStops } from "./requests/member-stops";
 import { problemsOfServices } from "./views/problems";
 import { type Client, PasswordChanges } from "./password-changes";
@@ -55,13 +54,8 @@ import type { KernelView } from "./views/explain";
 import { SpecWriter } from "./versions/spec-writer";
 import { frameworkName } from "./placement/task";
 import { isUnread, wantedServices } from "./state/unread";
-import {
-  inheritVersion,
-  sameContainers,
-  sameSpec,
-  specVersion,
-  withDomainsOf,
-} from "./versions/version";
+import { inheritVersion, sameSpec, specVersion } from "./versions/version";
+import { afterAutomaticRollback, needsJob } from "./versions/way-back";
 
 /** Instances move to a node that has been there for so long. */
 const joinedMs = 10_000;
@@ -135,6 +129,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly queries: ServiceQueries;
   private readonly versions: GoodVersions;
   private readonly history: History;
+  private readonly earlier: EarlierVersions;
   private readonly formers: FormerVersions;
   private readonly selfTests: SelfTests | undefined;
   private readonly folders: FolderChecks | undefined;
@@ -190,6 +185,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       );
     this.specs = new SpecWriter(host);
     this.versions = this.goodVersions();
+    this.earlier = new EarlierVersions(this.versions, this.history, () => this.passwords.live());
     this.canaries = new CanaryWatch(host, {
       canaries: () => this.queries.canaries(),
       balancers: () => this.queries.balancers(),
@@ -222,29 +218,23 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private takeStep(spec: ServiceSpec, version: string, at: Instant): StepState {
     // Instances of this version may still be reported.
     if (this.host.recovering()) return { state: "running" };
-    // The job may be that of a failed release, or may refuse a database that is newer than it.
-    if (this.versions.skipsJob(spec.name, version)) return { state: "succeeded" };
-    const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
-    const isBack = this.versions.rolledBack(spec.name, version) !== undefined;
-    if (isGood && (isBack || this.queries.atWork(spec.name).length === 0))
-      return { state: "succeeded" };
+    const arrival = {
+      isLastGood: this.versions.lastGood(spec.name) === version,
+      skipsJob: this.versions.skipsJob(spec.name, version),
+      isRolledBackTo: this.versions.rolledBack(spec.name, version) !== undefined,
+      hasInstances: this.queries.atWork(spec.name).length > 0,
+    };
+    if (!needsJob(arrival)) return { state: "succeeded" };
     return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
   }
 
   private findFormer(spec: ServiceSpec): void {
     if (this.host.recovering()) return;
-    const former = this.versions.fallback({ ...spec, rollback: true }, specVersion(spec));
-    if (former !== undefined) this.formers.begin(spec);
+    if (this.earlier.goodBefore(spec) !== undefined) this.formers.begin(spec);
   }
 
-  /** The history has the latest number of instances, which may be 0 for a migration without them. */
   private async readFormer(spec: ServiceSpec): Promise<ServiceSpec | undefined> {
-    const all = await this.versionsOf(spec.name);
-    const last = all.find(({ version, state }) => version !== specVersion(spec) && state !== "bad");
-    // Abandoned canaries may lie between a canary and the good version that still serves.
-    const isServing = last?.state === "good" || spec.update?.promote === "manual";
-    const good = isServing ? this.versions.lastGood(spec.name) : undefined;
-    const former = good === undefined ? undefined : await this.specOf(spec.name, good);
+    const former = await this.earlier.former(spec);
     return former && this.equipped(former);
   }
 
@@ -254,10 +244,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       specs: this.specs,
       judgeAgain: (name) => this.tell((at) => this.scheduler.decideAgain(at, name)),
       evidence: (name) => this.queries.evidence(name, this.kernelView(), host.clock.wallMs()),
-      wayBack: (bad, good) => {
-        const renewed = this.passwords.spares(good) ? good : this.withLoginsOf(bad, good);
-        return sameContainers(bad, renewed) ? good : renewed;
-      },
+      wayBack: (bad, good) =>
+        this.passwords.spares(good)
+          ? good
+          : afterAutomaticRollback(bad, good, this.passwords.live()),
       tookBack: ({ bad, good, why }) => {
         const tookBack = specVersion(bad);
         const note = `version ${tookBack} was rolled back: ${why}`;
@@ -488,7 +478,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private async store(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     this.refuseWrongVolumes(asked);
     await this.versions.endRollback(asked.name);
-    const wanted = await this.withGoodImage(await this.equip(asked));
+    const equipped = await this.equip(asked);
+    const present = this.host.desired().services[asked.name];
+    const wanted = await this.earlier.withGoodImage(present, equipped);
     const wasRetired = await this.retirement.cancel(asked.name);
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
@@ -511,17 +503,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (isPresent && !view.step && view.phase !== "failing") return;
     if (beforeUpdate !== undefined) await this.world.renewStep?.(stepOf(spec, version));
     if (isPresent) this.tell((at) => this.scheduler.tryAgain(name, at));
-  }
-
-  /** A program that goes back to the last good version gets that version's image. */
-  private async withGoodImage(wanted: ServiceSpec): Promise<ServiceSpec> {
-    const stored = this.host.desired().services[wanted.name];
-    if (!stored || sameContainers(stored, wanted)) return wanted;
-    const version = this.versions.fallback({ ...stored, rollback: true }, specVersion(stored));
-    const good =
-      version === undefined ? undefined : await this.versions.specOf(wanted.name, version);
-    const isGood = good?.imageBuild && sameContainers(good, wanted);
-    return isGood ? { ...wanted, imageBuild: good.imageBuild } : wanted;
   }
 
   private refuseWrongVolumes({ name, volumes, instances }: ServiceSpec): void {
@@ -602,53 +583,17 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return this.view(name);
   }
 
-  private withLoginsOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
-    const live = this.passwords.live();
-    return withPasswordsOf(present, withUsersOf(present, earlier, live), live);
-  }
-
   private async rollback(name: string, to?: string, by?: string): Promise<ServiceView> {
     const before = await this.stored(name, "rolled back");
-    const version = to ?? (await this.versionBefore(before));
-    const spec = version === undefined ? undefined : await this.specOf(name, version);
-    if (!spec)
-      throw new ControlError(
-        to === undefined ? "conflict" : "not-found",
-        `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
-      );
-    const earlier = withDomainsOf(before, withCountOf(before, spec));
-    const renewed = this.withLoginsOf(before, earlier);
-    if (renewed !== earlier && sameContainers(before, renewed))
-      throw new ControlError(
-        "conflict",
-        `version '${version}' of service '${name}' differs only in a password that a deploy has replaced: choose another version from 'covey history ${name}' by --to, or change the password back in the program`,
-      );
-    const after = await this.equipped(renewed);
+    const after = await this.equipped(await this.earlier.forRollback(before, to));
     await this.skipTrials(after);
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
   }
 
-  private async specOf(name: string, version: string): Promise<ServiceSpec | undefined> {
-    const good = await this.versions.specOf(name, version);
-    const spec = (await this.history.specOf(name, version)) ?? good;
-    return spec && good?.imageBuild ? { ...spec, imageBuild: good.imageBuild } : spec;
-  }
-
-  /** The last good version, or else the newest that was not rolled back. */
-  private async versionBefore(spec: ServiceSpec): Promise<string | undefined> {
-    const present = specVersion(spec);
-    const good = this.versions.fallback({ ...spec, rollback: true }, present);
-    if (good !== undefined) return good;
-    const all = await this.versionsOf(spec.name);
-    return all.find(({ version, state }) => version !== present && state !== "bad")?.version;
-  }
-
   private async versionsOf(name: string): Promise<ServiceVersionView[]> {
-    const stored = this.host.desired().services[name];
-    if (!stored) throw unknownService(name);
-    const good = this.versions.fallback({ ...stored, rollback: true }, "");
-    return this.history.views(name, (version) => version === good);
+    if (!this.host.desired().services[name]) throw unknownService(name);
+    return this.earlier.views(name);
   }
 
   /** The service as it is stored, to be changed. `done` completes "it cannot be ...". */
@@ -823,15 +768,6 @@ function masterKnown(host: FrameworkHost, world: ServicesWorld, homes: HomeRecor
     declaredSupply: (name) => host.pool?.declaredSupply(name) ?? host.supply(),
     isRoomComing: (sight) => wantsOf(sight).some((want) => host.pool?.isRoomComing(want)),
   };
-}
-
-/** An earlier definition with the present number of instances, if it can have that number. */
-function withCountOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
-  const { instances, scale, yields, everywhere } = present;
-  const isScaled = !earlier.exclusive && !earlier.everywhere && !everywhere;
-  return isScaled && !(scale && earlier.volumes)
-    ? { ...earlier, instances, scale, yields }
-    : earlier;
 }
 
 function stepOf({ name, beforeUpdate = "", revision }: ServiceSpec, version: string): Step {

@@ -12,6 +12,7 @@ import { goodRecords, type Kept, type Rollback, rollbackRecords } from "./record
 import type { SpecWriter } from "./spec-writer";
 import type { ServiceVerdict } from "./verdict";
 import { asWritten, sameSpec, specVersion, withDomainsOf } from "./version";
+import { fallbackOf } from "./way-back";
 
 const readAgainMs = 1000;
 const writeAgainMs = 2000;
@@ -84,9 +85,8 @@ export class GoodVersions {
   }
 
   /** The version that comes back if the present one is bad. undefined: there is none. */
-  fallback({ name, rollback = true }: ServiceSpec, version: string): string | undefined {
-    const good = this.good.get(name)?.version;
-    return rollback && good !== version ? good : undefined;
+  fallback(spec: ServiceSpec, version: string): string | undefined {
+    return fallbackOf(spec, version, this.lastGood(spec.name));
   }
 
   /** The definition, if this is the last good version. */

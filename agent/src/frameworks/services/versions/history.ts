@@ -51,8 +51,8 @@ export class History {
       void this.prune(name, entriesKept).catch(tolerate(this.host, "pruning a history"));
   }
 
-  /** Newest first. `isGood`: the version is the last that is known to work. */
-  async views(name: string, isGood: (version: string) => boolean): Promise<ServiceVersionView[]> {
+  /** Newest first. `lastGood`: the last version that is known to work. */
+  async views(name: string, lastGood: string | undefined): Promise<ServiceVersionView[]> {
     const entries = await this.entries(name);
     // A version may have run well, and have failed only when it came back.
     const wasRolledBack = (version: string, index: number): boolean =>
@@ -70,7 +70,7 @@ export class History {
             ? "current"
             : wasRolledBack(entry.version, index)
               ? "bad"
-              : isGood(entry.version)
+              : entry.version === lastGood
                 ? "good"
                 : "replaced",
       };
