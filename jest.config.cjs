@@ -41,7 +41,7 @@ const project = (displayName, testMatch, more = {}) => ({
 const slow = [
   "agent/src/compat/**/*.test.ts",
   "agent/test/simulation/broken-*-rules.test.ts",
-  "agent/test/simulation/{alerts,dead-node-updates,images,jobs,member-stops,pool,service-histories,shutdown,volumes}.test.ts",
+  "agent/test/simulation/{alerts,dead-node-updates,images,jobs,member-stops,pool,service-histories,service-stories,shutdown,volumes}.test.ts",
 ];
 const quickProject = (displayName, testMatch) => {
   const all = project(displayName, testMatch);

@@ -50,6 +50,8 @@ export class ObedientAgent {
   deaf = false;
   /** Its tasks end before the agent reports that they run. */
   hasty = false;
+  /** Called with each message of the master, before the agent obeys it. */
+  onMessage: ((message: MasterMessage) => void) | undefined;
   private stream: AgentStream | undefined;
 
   constructor(
@@ -92,6 +94,7 @@ export class ObedientAgent {
 
   private obey(message: MasterMessage): void {
     this.heard.push(message);
+    this.onMessage?.(message);
     if (message.kind === "launch") {
       const labels = this.builds && { ...message.spec.labels, [taskLabels.digest]: this.builds };
       const spec = this.withImage(labels ? { ...message.spec, labels } : message.spec);

@@ -1,4 +1,4 @@
-/** A seeded history of deploys and mishaps, and what the services' scheduler decided in it. */
+/** A seeded history of deploys and mishaps for the services' scheduler. */
 import type { CheckResult } from "../../src/model/node/self-test";
 import type { ServiceSpec } from "../../src/model/service";
 import { sleep } from "../../src/ports/clock";
@@ -29,21 +29,21 @@ const kinds: Record<string, Partial<ServiceSpec>> = {
   yielding: { cpus: 1, yields: true, scale: { min: 1, max: 8, downAfterMs: 0 } },
 };
 
-export async function serviceHistory(seed: number): Promise<string[]> {
-  const history = new History(await JobsBench.with(...nodes), new SeededRandom(seed));
+/** undefined: no master has ended by an error, such as a broken invariant. Otherwise the deeds until then. */
+export async function faultInHistory(seed: number): Promise<string | undefined> {
+  const bench = await JobsBench.with(...nodes);
+  const history = new History(bench, new SeededRandom(seed));
   await history.begin();
-  for (let step = 0; step < 40; step++) await history.step();
-  return history.lines;
+  for (let step = 0; step < 40 && bench.deposed.length === 0; step++) await history.step();
+  return bench.deposed.length > 0 ? [...history.deeds, ...bench.deposed].join("\n") : undefined;
 }
 
 class History {
-  readonly lines: string[] = [];
+  readonly deeds: string[] = [];
   private readonly names: readonly string[];
   private readonly lost = new Set<string>();
   private readonly draining = new Set<string>();
   private readonly failedChecks = new Map<string, CheckResult[]>();
-  /** By node: how many of the master's messages are in `lines`. */
-  private readonly noted = new Map<string, number>();
   private releases = 0;
 
   constructor(
@@ -62,7 +62,7 @@ class History {
     await bench.changeMaster();
     for (const name of this.names) await this.deploy(name);
     await this.endJob("TASK_FINISHED");
-    await this.pass(15_000);
+    await this.bench.pass(15_000);
   }
 
   async step(): Promise<void> {
@@ -81,9 +81,9 @@ class History {
       "change the master": () => this.lost.size === 0 && bench.changeMaster(),
     };
     const [deed, run] = random.pick(Object.entries(deeds));
-    this.lines.push(`# ${deed}`);
+    this.deeds.push(deed);
     await run();
-    await this.pass(random.pick([300, 2000, 12_000, 70_000]));
+    await this.bench.pass(random.pick([300, 2000, 12_000, 70_000]));
   }
 
   private async deploy(name: string): Promise<void> {
@@ -107,7 +107,7 @@ class History {
     for (let left = this.random.integer(1, 4); left > 0; left--) {
       const tasks = this.tasksOf(name);
       if (tasks.length > 0) await this.bench.end(this.random.pick(tasks), "TASK_FAILED", "exit 9");
-      await this.pass(500);
+      await this.bench.pass(500);
     }
   }
 
@@ -138,21 +138,6 @@ class History {
     return [...this.bench.agents.values()]
       .filter((agent) => !this.lost.has(agent.name))
       .flatMap((agent) => [...agent.tasks.keys()].filter((id) => id.startsWith(`${name}.`)));
-  }
-
-  /** Notes the launches and kills of this time, and then what `covey why` says. */
-  private async pass(ms: number): Promise<void> {
-    await this.bench.pass(ms);
-    for (const { name: node, heard } of this.bench.agents.values()) {
-      for (const one of heard.slice(this.noted.get(node) ?? 0)) {
-        if (one.kind === "launch") this.lines.push(`launch ${one.spec.id} on ${node}`);
-        if (one.kind === "kill") this.lines.push(`kill ${one.taskId} on ${node}`);
-      }
-      this.noted.set(node, heard.length);
-    }
-    const services = servicesOf(this.bench.control);
-    for (const { spec, phase } of services.services())
-      this.lines.push(`${spec.name} is ${phase}: ${services.why(spec.name).summary}`);
   }
 }
 
