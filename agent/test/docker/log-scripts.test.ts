@@ -80,12 +80,14 @@ describeWith("Docker", dockerProbe, "backups with a log", () => {
     });
 
     it("count a missing manifest as a gap, and compare the next archive with the last that had one", async () => {
-      await backUp(1, { segments: [1, 4] });
+      // Awk finds this name equal to a value that is missing.
+      const line = "0";
+      await backUp(1, { segments: [1, 4], line });
       bench.hold({ base: "2" });
       expect(await bench.run("backup", { COVEY_LOG: "whole" })).toMatchObject({ code: 80 });
       expect(await bench.run("backup", { COVEY_LOG: "any", KEEP: "9" })).toMatchObject({ code: 0 });
-      expect(await backUp(3, { segments: [6, 9] })).toMatchObject({ code: 80 });
-      await backUp(3, { segments: [5, 9] });
+      expect(await backUp(3, { segments: [6, 9], line })).toMatchObject({ code: 80 });
+      await backUp(3, { segments: [5, 9], line });
       expect(await reaches()).toEqual([3, undefined, undefined]);
     });
 

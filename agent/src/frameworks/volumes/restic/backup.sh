@@ -32,11 +32,12 @@ if expects_backups && [ ! -s /tmp/backups ]; then
 fi
 
 backups_of "$COVEY_DATA" >/tmp/own
-others=$(awk -v data="$COVEY_DATA" '$4 != data' /tmp/backups | grep -c . || true)
+others=$(awk -v data="$COVEY_DATA" "$COLUMN_NAMES"'$DATA != data' /tmp/backups | grep -c . || true)
 # After an upgrade, the previous backup is one without an identity.
 if [ -s /tmp/own ] || [ -z "$COVEY_HAD_BACKUP" ]; then cat /tmp/own; else backups_of -; fi |
   sed -n 1p | with_sizes >/tmp/previous
-read -r _ _ _ _ last_number last_files _ last_member last_node anew _ </tmp/previous || anew=$others
+awk "$COLUMN_NAMES"'{ print $NUMBER, $FILES, $MEMBER, $NODE, $ANEW }' /tmp/previous >/tmp/last
+read -r last_number last_files last_member last_node anew </tmp/last || anew=$others
 if [ "${last_number:--}" = - ]; then last_number=0; fi
 # Data that began empty beside other backups is marked, so that no restore takes it for their sequel.
 case $anew in
@@ -67,8 +68,12 @@ log=
 stretch=${COVEY_LOG:+$(stretch_in manifest "${COVEY_TURN:-}")}
 if [ -n "$stretch" ]; then
   log=,log-${snapshot_by}_$stretch
-  first=$(echo "$stretch" | cut -d _ -f 2)
-  reached=$(awk -v line="${stretch%%_*}" 'split($11, part, "_") && part[2] == line { print part[4]; exit }' /tmp/own)
+  line=$(echo "$stretch" | awk -F _ "$COLUMN_NAMES"'{ print $LINE }')
+  first=$(echo "$stretch" | awk -F _ "$COLUMN_NAMES"'{ print $FIRST }')
+  reached=$(awk -v line="$line" "$COLUMN_NAMES"'split($STRETCH, part, "_") == PART_COUNT && part[LINE] == line {
+    print part[LAST]
+    exit
+  }' /tmp/own)
   if [ -n "$reached" ] && [ "$first" -gt $((reached + 1)) ]; then
     lacks_log "The archive begins with segment $first, but that of the last backup ends with $reached."
   fi
@@ -80,11 +85,9 @@ source="member-${COVEY_SOURCE_MEMBER:-0},node-${COVEY_SOURCE_NODE:-}"
 more=$anew$log${COVEY_LOG:+$(tails_tag)}${COVEY_EXTRA:+,extra}
 upload /data "verified,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$more"
 
-# An empty backup never takes the place of one with files. Those of a restore take no place either, and go
-# when all older backups go.
 backups_of "$COVEY_DATA" /tmp/rows |
-  awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) \
-    '$6 == 0 || room <= 0 { print $1; next } $13 == "-" { room-- }' | cat - /tmp/unverified >/tmp/spent
+  awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) "$COLUMN_NAMES""$(cat ./spent.awk)" |
+  cat - /tmp/unverified >/tmp/spent
 if [ -s /tmp/spent ] && [ -z "$COVEY_NO_PRUNE$COVEY_EXTRA" ]; then
   # shellcheck disable=SC2046 # Each id is one argument.
   locking forget --quiet --prune $(cat /tmp/spent)

@@ -1,4 +1,4 @@
-# Turns the output of `restic snapshots --json` into rows; read_backups in common.sh describes them.
+# Turns the output of `restic snapshots --json` into the rows that columns.awk describes.
 function after(text, key, end) {
   if (!index(text, key)) return "-"
   text = substr(text, index(text, key) + length(key))
@@ -6,6 +6,11 @@ function after(text, key, end) {
   return RSTART > 1 ? substr(text, 1, RSTART - 1) : "-"
 }
 function tag(name) { return after(tags, "\"" name "-", "\"") }
+function joined(cells, column, text) {
+  for (column = 1; column <= COLUMN_COUNT; column++)
+    text = text (column > 1 ? " " : "") (column in cells ? cells[column] : "-")
+  return text
+}
 {
   count = split($0, snapshots, /[{]"time":"/)
   for (i = 2; i <= count; i++) {
@@ -20,16 +25,27 @@ function tag(name) { return after(tags, "\"" name "-", "\"") }
     volume = after(one, "\"hostname\":\"", "\"")
     named[i] = index(names, " " volume " ")
     if (data[i] != "-" && (named[i] || data[i] == own)) related[data[i]] = 1
-    files = tag("files")
-    bytes = tag("bytes")
-    if (files == "-" && after(one, "\"total_bytes_processed\":", "[,}]") + 0 > 0) {
-      files = after(one, "\"total_files_processed\":", "[,}]")
-      bytes = after(one, "\"total_bytes_processed\":", "[,}]")
+    cell[ID] = id
+    cell[TIME] = substr(one, 1, index(one, "\"") - 1)
+    cell[VOLUME] = volume
+    cell[DATA] = data[i]
+    cell[NUMBER] = data[i] == "-" ? "-" : tag("number")
+    cell[FILES] = tag("files")
+    cell[BYTES] = tag("bytes")
+    if (cell[FILES] == "-" && after(one, "\"total_bytes_processed\":", "[,}]") + 0 > 0) {
+      cell[FILES] = after(one, "\"total_files_processed\":", "[,}]")
+      cell[BYTES] = after(one, "\"total_bytes_processed\":", "[,}]")
     }
-    number = data[i] == "-" ? "-" : tag("number")
-    row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " number \
-      " " files " " bytes " " tag("member") " " tag("node") " " tag("anew") " " tag("log") \
-      " " tag("tails") " " kind
+    cell[MEMBER] = tag("member")
+    cell[NODE] = tag("node")
+    cell[ANEW] = tag("anew")
+    # The tag is log-TIME_STRETCH.
+    cell[AS_OF] = cell[STRETCH] = tag("log")
+    sub(/_.*/, "", cell[AS_OF])
+    sub(/^[^_]*_/, "", cell[STRETCH])
+    cell[TAILS] = tag("tails")
+    cell[KIND] = kind
+    row[i] = joined(cell)
   }
 }
 END { for (i = 2; i <= count; i++) if (named[i] || (i in row && data[i] in related)) print row[i] }

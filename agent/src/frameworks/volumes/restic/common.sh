@@ -20,6 +20,8 @@ if [ -f SSH_KEY ]; then
     'ServerAliveInterval 30' 'ServerAliveCountMax 10' >/root/.ssh/config
 fi
 
+COLUMN_NAMES="$(cat ./columns.awk)"
+
 # fail CODE MESSAGE. The master turns the code into a sentence: see backup-runs.ts.
 fail() {
   echo "$2" >&2
@@ -39,16 +41,15 @@ opens() {
   return 1
 }
 
-# Writes the volume's backups to /tmp/backups, oldest first, and this data's unverified ones to
-# /tmp/unverified. /tmp/rows also has those that hold only a log. A backup belongs to the volume if it has one of its names, or the same data as a
-# backup that has. Columns, with "-" for unknown:
-#   1 id, 2 time, 3 volume, 4 data, 5 number, 6 files, 7 bytes, 8 member, 9 node, 10 anew,
-#   13 "extra" or "log" if a restore has asked for it, and the others up to 15 as replays.awk describes them
+# Writes the rows of the volume's backups to /tmp/backups, oldest first, and the ids of this data's
+# unverified ones to /tmp/unverified. /tmp/rows also has the snapshots that hold only a log. A backup belongs
+# to the volume if it has one of its names, or the same data as a backup that has.
 read_backups() {
   restic snapshots --no-lock --json >/tmp/snapshots
   : >/tmp/unverified
-  awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" "$(cat ./backups.awk)" /tmp/snapshots >/tmp/rows
-  awk "$(cat ./replays.awk)" /tmp/rows | awk '$13 != "log"' >/tmp/backups
+  awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" \
+    "$COLUMN_NAMES""$(cat ./backups.awk)" /tmp/snapshots >/tmp/rows
+  awk "$COLUMN_NAMES""$(cat ./replays.awk)" /tmp/rows | awk "$COLUMN_NAMES"'$KIND != "log"' >/tmp/backups
 }
 
 # Prints the files and bytes of the backup with this id.
@@ -58,18 +59,19 @@ measure() {
 
 # Copies rows of backups, and adds the sizes that Covey 0.2.0 did not record.
 with_sizes() {
-  while read -r id time volume data number files bytes rest; do
-    size="$files $bytes"
-    if [ "$files" = - ]; then size=$(measure "$id") || exit 1; fi
-    echo "$id $time $volume $data $number $size $rest"
+  awk "$COLUMN_NAMES"'{ print $ID, $FILES, $0 }' | while read -r id files row; do
+    if [ "$files" != - ]; then echo "$row" && continue; fi
+    size=$(measure "$id") || exit 1
+    echo "$row" |
+      awk -v files="${size% *}" -v bytes="${size#* }" "$COLUMN_NAMES"'{ $FILES = files; $BYTES = bytes; print }'
   done
 }
 
 # Prints rows of backups for people, and for 'covey volumes backups'.
 show() {
-  awk '{
-    split($11, archive, "_")
-    replays = $14 == "-" ? "" : " replays=" archive[1] ".." $14
-    print "backup " $1 " time=" $2 " volume=" $3 " data=" $4 " files=" $6 " bytes=" $7 " member=" $8 " node=" $9 replays
+  awk "$COLUMN_NAMES"'{
+    replays = $REACH == "-" ? "" : " replays=" $AS_OF ".." $REACH
+    print "backup " $ID " time=" $TIME " volume=" $VOLUME " data=" $DATA " files=" $FILES " bytes=" $BYTES \
+      " member=" $MEMBER " node=" $NODE replays
   }'
 }

@@ -1,9 +1,9 @@
 # Prints the id that "latest" means, "ambiguous", or nothing. docs/guides/backups.md states the rule.
-$6 > 0 {
-  if (!($4 in first)) first[$4] = NR
-  if ($5 + 0 >= number[$4] + 0) { number[$4] = $5; id[$4] = $1; anew[$4] = $10 != "-" }
-  last[$4] = NR
-  data = $4
+$FILES > 0 {
+  data = $DATA
+  if (!(data in first)) first[data] = NR
+  if ($NUMBER + 0 >= number[data] + 0) { number[data] = $NUMBER; id[data] = $ID; anew[data] = $ANEW != "-" }
+  last[data] = NR
 }
 END {
   if (own in first) data = own

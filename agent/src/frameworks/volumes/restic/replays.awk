@@ -1,30 +1,26 @@
-# Adds two columns to the rows of backups: 14 the time up to which a restore can replay the log on top of
-# this backup, and 15 the first step of that replay, as ID_STRETCH.
-#
-# A STRETCH is LINE_FIRST_LAST_UNTIL. The backup's archive has all segments from FIRST to LAST of the log with
-# the name LINE, and they hold all that happened before the time UNTIL.
-# Column 11 is FROM_STRETCH. The backup has the data as of FROM at the latest, and its log ends with LAST.
-# Column 12 has further stretches, joined by "+". The log breaks off after such a tail, so a replay ends there.
+# Finds how far a restore can replay the log on top of each backup, and the first step of that replay.
 {
   row[NR] = $0
-  id[NR] = $1
-  data[NR] = $4
-  tails[NR] = $12
-  if ($11 != "-") own[NR] = substr($11, index($11, "_") + 1)
+  id[NR] = $ID
+  data[NR] = $DATA
+  tails[NR] = $TAILS
+  if ($STRETCH != "-") own[NR] = $STRETCH
 }
-function until(stretch, parts) {
-  split(stretch, parts, "_")
-  return parts[4]
+function until(stretch, part) {
+  split(stretch, part, "_")
+  return part[UNTIL]
 }
 function continues(stretch, later, base, new, old) {
   split(stretch, new, "_")
   split(own[base], old, "_")
-  return data[later] == data[base] && new[1] == old[1] && new[2] <= old[3] + 1 && new[3] + 0 > old[3] + 0
+  return data[later] == data[base] && new[LINE] == old[LINE] && \
+    new[FIRST] <= old[LAST] + 1 && new[LAST] + 0 > old[LAST] + 0
 }
 function offer(base, later, stretch, time) {
   if (time + 0 <= (base in reach ? reach[base] : until(own[base])) + 0) return
   reach[base] = time
-  step[base] = id[later] "_" stretch
+  next_id[base] = id[later]
+  next_stretch[base] = stretch
 }
 END {
   for (base = NR; base > 0; base--) {
@@ -38,5 +34,9 @@ END {
         if (continues(tail[count], later, base)) offer(base, later, tail[count], until(tail[count]))
     }
   }
-  for (base = 1; base <= NR; base++) print row[base], (base in step ? reach[base] " " step[base] : "- -")
+  for (base = 1; base <= NR; base++) {
+    $0 = row[base]
+    if (base in reach) { $REACH = reach[base]; $NEXT_ID = next_id[base]; $NEXT_STRETCH = next_stretch[base] }
+    print
+  }
 }

@@ -12,9 +12,10 @@ sequels=
 opens || fail 70 "The repository does not open."
 if [ -n "$COVEY_RESTORE_TIME" ]; then
   read_backups
-  chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" "$(cat ./at-time.awk)" /tmp/backups)
+  chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" \
+    "$COLUMN_NAMES""$(cat ./at-time.awk)" /tmp/backups)
   if [ -z "$chain" ]; then
-    awk '$14 != "-" && !seen[$14]++ { printf "%.0f %.0f\n", $11, int($14) }' /tmp/backups |
+    awk "$COLUMN_NAMES"'$REACH != "-" && !seen[$REACH]++ { printf "%.0f %.0f\n", $AS_OF, int($REACH) }' /tmp/backups |
       while read -r from until; do
         echo "The backups cover $(date -u -d "@$from" +%FT%TZ) to $(date -u -d "@$until" +%FT%TZ)."
       done
@@ -29,7 +30,7 @@ elif [ "$BACKUP" = latest ]; then
   with_sizes </tmp/backups >/tmp/sized
   show </tmp/sized
   backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" -v newest="${COVEY_NEWEST:-}" \
-    "$(cat ./latest.awk)" /tmp/sized)
+    "$COLUMN_NAMES""$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
   if [ -z "$backup" ] && [ -n "${COVEY_DRILL:-}" ]; then echo "All backups are empty, so the drill has no file to try." && exit; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi

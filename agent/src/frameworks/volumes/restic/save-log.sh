@@ -11,6 +11,6 @@ if [ -z "$tails" ]; then
 fi
 read_backups
 # It must sort after the backup that it continues, and BusyBox's sort may turn equal numbers around.
-number=$(backups_of "$COVEY_DATA" | awk 'NR == 1 { print $5 }')
+number=$(backups_of "$COVEY_DATA" | awk "$COLUMN_NAMES"'NR == 1 { print $NUMBER }')
 upload /data/archive "only-log,number-$((${number:-0} + 1))$tails"
 echo "The log after the last backup is stored."

@@ -53,19 +53,21 @@ read_back() {
 
 # Prints the backups of this data, newest first. Their numbers order them, because clocks jump.
 backups_of() {
-  awk -v data="$1" '$4 == data { rows[++count] = $0 } END { while (count) print rows[count--] }' \
-    "${2:-/tmp/backups}" | sort -s -k 5,5nr
+  awk -v data="$1" \
+    "$COLUMN_NAMES"'$DATA == data { rows[++count] = $NUMBER " " $0 } END { while (count) print rows[count--] }' \
+    "${2:-/tmp/backups}" | sort -s -k 1,1nr | cut -d ' ' -f 2-
 }
 
-# stretch_in FILE [TURN [END]]. Prints the stretch that this file of the archive describes, as replays.awk
-# reads it, or nothing. docs/systems/own-system.md describes the files.
+# stretch_in FILE [TURN [END]]. Prints the stretch that this file of the archive describes, in the form of
+# columns.awk, or nothing. docs/systems/own-system.md describes the files.
 #
 # A turn lasts from one restore to the next. It is part of the log's name, because after a restore the same
 # segments go on with other commits. END is the time at which the turn has ended.
 stretch_in() {
   grep -Esx '[0-9a-z-]+ [0-9]+ [0-9]+ [0-9]+(\.[0-9]+)?' "/data/archive/$1" |
-    awk -v turn="${2:+-$2}" -v end="${3:-}" \
-      'NR == 1 { print $1 turn "_" $2 "_" $3 "_" (end != "" && end + 0 < $4 + 0 ? end : $4) }'
+    awk -v turn="${2:+-$2}" -v end="${3:-}" "$COLUMN_NAMES"'NR == 1 {
+      print $LINE turn "_" $FIRST "_" $LAST "_" (end != "" && end + 0 < $UNTIL + 0 ? end : $UNTIL)
+    }'
 }
 
 # Prints the archive's other stretches as a tag, or nothing.
