@@ -3,8 +3,38 @@
 use strict;
 use warnings;
 use File::Basename qw(dirname);
+use Hash::Util qw(lock_ref_keys);
 use List::Util qw(all any);
-require((dirname(__FILE__) =~ s{^(?!/)}{./}r) . "/program/member/rules.pl");
+
+my $rules = (dirname(__FILE__) =~ s{^(?!/)}{./}r) . "/program/member/rules.pl";
+require $rules;
+
+# The fields that the header of rules.pl explains, by the name of their hash.
+my %fields = do {
+  open my $file, "<", $rules or die "cannot read $rules: $!\n";
+  my $text = do { local $/; <$file> };
+  map { /^# \$(\w+)/ => [/^#   (\w+)  /mg] } $text =~ /^# \$(?:me|peers|valkey) .*\n(?:# .*\n)*/mg;
+};
+unshift @{ $fields{peers} }, @{ $fields{me} };
+
+# Perl reads a misspelt key as false. With a locked hash, it dies.
+sub locked {
+  my ($list, $given) = @_;
+  return lock_ref_keys({ (map { $_ => undef } @{ $fields{$list} }), %$given }, @{ $fields{$list} });
+}
+
+# A copy of a locked hash has all fields, so only a further key needs the slow look at each.
+sub lock_copy {
+  my ($list, $copy) = @_;
+  return lock_ref_keys($copy, keys %$copy == @{ $fields{$list} } ? () : @{ $fields{$list} });
+}
+
+# decide works on a copy of the state, and hands it to observe first. Real members lock nothing.
+{
+  no warnings "redefine";
+  my $observe = \&observe;
+  *observe = sub { $observe->(lock_copy(me => $_[0]), $_[1]) };
+}
 
 our @noted;
 my ($now, $count, $writes, @members, %leaderOf, @safe, @story);
@@ -17,9 +47,9 @@ sub fail { die join("\n", @story, $_[0], map { "member $_->{number}: $_->{me}{wh
 
 sub start {
   my ($member) = @_;
-  my $place = { number => $member->{number}, members => $count, restore => "" };
-  $member->{me} = { %{ started($place, $member->{note}, $now) }, why => "it starts" };
-  @$member{qw(valkey seen report)} = ({ replid => rand, offset => 0, isDetached => 1 }, {}, undef);
+  my $place = lock_ref_keys({ number => $member->{number}, members => $count, restore => "" });
+  $member->{me} = locked(me => { %{ started($place, lock_ref_keys($member->{note}), $now) }, why => "it starts" });
+  @$member{qw(valkey seen report)} = (locked(valkey => { replid => rand, offset => 0, isDetached => 1 }), {}, undef);
 }
 
 sub crash { $_[0]{me} = undef }
@@ -42,7 +72,7 @@ sub step {
   for my $peer (grep { $_ != $member } @members) {
     delete $member->{seen}{ $peer->{number} } if !$peer->{me} && $peer->{refuses};
     next if !reaches($member, $peer) || !$peer->{report} || chance(0.5);
-    $member->{seen}{ $peer->{number} } = { %{ $peer->{report} }, address => "m$peer->{number}", at => $now };
+    $member->{seen}{ $peer->{number} } = lock_copy(peers => { %{ $peer->{report} }, address => "m$peer->{number}", at => $now });
   }
   my @peers = grep { $now - $_->{at} < 5 } map { $member->{seen}{$_} } sort keys %{ $member->{seen} };
   $valkey->{goodReplicas} = grep { $_->{valkey}{isLinked} && $_->{me}{upstream} eq "m$member->{number}" } running();

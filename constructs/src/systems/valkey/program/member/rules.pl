@@ -4,19 +4,67 @@
 # the others, its peers. The election is Raft's: a member leads for one term if a second member has
 # voted for it, and nobody votes for a member with older data than its own.
 #
-#   term, vote        the latest election that the member knows, and whom it backs there
-#   dataTerm, offset  how new its data is: whose stream of writes it has, and how much. 0: it is empty
-#   savedTerm, savedOffset  the same for its disk. Valkey's files do not tell
-#   ledTerm           the last term in which it led
-#   mark              the last offset that the primary of dataTerm is known to have saved
-#   sole              the member that needs no votes: a single one, or one with restored data.
-#                     The others are its copies, which back nobody else
-#   isCold            its data came from the disk, so its offset may be a second too low
+# simulation.pl reads the three lists below, and dies if a function uses a field that they lack.
+#
+# $me is a member's state. Its times are seconds on the clock of $now.
+#   number       its own number, from 0 to 2
+#   members      how many members its definition has: 1 or 3
+#   restore      the id of the last restore that it has started with. "": none
+#   startedAt    when its process started
+#   why          a sentence on its role, or on what it waits for. Its log and its checks print it
+#   isReady      it is a primary that takes writes, or a replica that keeps up
+#  The election:
+#   term         the latest election that it knows
+#   vote         the member that it backs in that term, or $nobody
+#   termAt       when it last entered a term or voted without a leader. It stands only $electionTime later
+#   stands       it is a candidate in this term
+#   leads        it has won this term, so its Valkey shall be the primary
+#   ledTerm      the last term in which its Valkey was the primary
+#   upstream     the address of the member whose data its Valkey shall copy. "": none
+#   isOrphan     it has no leader and needs one, so a candidate can count on its vote
+#   yieldsAt     when it was last told to hand over
+#   yields       that was less than $yieldTime ago, so it steps down and lets the others stand
+#   sole         the member that needs no votes: a single one, or one with restored data. The others are
+#                its copies, which back nobody else. $nobody: the members vote
+#   offers       what its followers shall take for their sole. A leader becomes sole only when they all have
+#   isForced     the operator has ordered a take-over, and its Valkey is not the primary yet
+#  Its data:
+#   dataTerm     the term of the primary whose stream of writes it has. 0: it is empty
+#   replid       Valkey's name for that stream. "": unknown since the start
+#   offset       how much of that stream it has
+#   isCold       its data came from the disk, so its offset may be a second too low
+#   since        the offset at which it became the primary. A replica has its stream only from there on
+#   target       the leader's offset when this replica last caught up. It has to reach that offset next
+#   caughtUpAt   when it last reached its target. After $lagMost, it is no longer ready
+#  Its disk, about which Valkey's files tell nothing:
+#   savedTerm    the dataTerm of the data on its disk
+#   savedOffset  the offset that this data has at least
+#   notedAt      when it last set those two
+#   isSaving     its disk may lack the stream, because Valkey loads, gets a full copy, or rewrites its file after that
+#   isSaved      its disk has the stream of dataTerm
+#   mark         the last offset that the primary of dataTerm is known to have saved
+#   heard        the mark in the leader's last report. It becomes the own mark at the next note
+#
+# $peers has a report of each peer that answers. A report is the peer's state, and also has:
+#   address      where that peer listens
+#   at           when the report arrived
+#
+# $valkey has the facts of the member's server, from valkey_facts in server.pl:
+#   isPrimary    it has the role of a primary
+#   isLinked     it is a replica, and its link to the primary is up
+#   isDetached   it is a replica of no address, so its data does not change
+#   isLoading    it reads data into its memory
+#   isCopying    it gets a full copy from the primary
+#   isRewriting  it rewrites its append-only file, or is about to
+#   goodReplicas  how many replicas have confirmed its stream within 5 s
+#   replid       the name of the stream that it has
+#   offset       how much of that stream it has
 use strict;
 use warnings;
 use List::Util qw(all any first max);
 
 our $nobody = -1;
+# These fields are in the note on the volume, so they outlive a restart.
 our @noted = qw(term vote sole savedTerm savedOffset ledTerm mark restore);
 
 # The times are in seconds.
