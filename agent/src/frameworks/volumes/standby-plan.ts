@@ -7,6 +7,7 @@ import { explainShortage, noResources } from "../../model/sharing/resources";
 import { freshMember, type Member, movesToStandby, type Volume } from "../../model/volume/record";
 import { explainNode } from "../kit/constraints";
 import { listRefusals } from "../kit/refusals";
+import { lastingExemptionOf } from "../kit/standby-exemption";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
 import { hasData } from "./rules";
@@ -17,20 +18,10 @@ export function firstOf({ states: [first = freshMember] }: Volume): Member {
   return first;
 }
 
-/** Ceph declares one volume for each OSD, and says that it can spare any of them. */
-function replicates({ members, essential, standby, standbyEveryMs }: Volume): boolean {
-  return members > 1 || (essential === false && !standby && standbyEveryMs === undefined);
-}
-
 /** Why the volume gets no standby copy in any cluster. undefined: it should have one. */
 export function exemptionOf(volume: Volume, number = 0): string | undefined {
   const member = volume.states[number] ?? freshMember;
-  const storage = member.copy ? member.copy.storage : volume.storage;
-  if (replicates(volume)) return "its members replicate each other";
-  if (storage !== undefined) return `its storage '${storage}' keeps copies itself`;
-  if (volume.standby === false) return "it has 'standby: false'";
-  if (volume.removed || number > 0) return "no program declares it";
-  return hasData(member) ? undefined : "it has no data yet";
+  return lastingExemptionOf(volume, number) ?? (hasData(member) ? undefined : "it has no data yet");
 }
 
 /** Whether the data that the standby copy follows is known to exist. */

@@ -3,6 +3,7 @@ import type { StandbyView } from "../../contract/index";
 import type { Volume } from "../../model/volume/record";
 import { explainNode } from "../kit/constraints";
 import type { Candidate } from "../kit/placement";
+import { lastingExemptionOf } from "../kit/standby-exemption";
 import type { Snapshot } from "./snapshot";
 import type { Survey } from "./survey";
 
@@ -43,10 +44,7 @@ function homeOf({ states }: Volume): string | undefined {
 }
 
 function wantsStandby(volume: Volume): boolean {
-  const { members, storage, standby } = volume;
-  return (
-    members === 1 && storage === undefined && standby !== false && homeOf(volume) !== undefined
-  );
+  return lastingExemptionOf(volume) === undefined && homeOf(volume) !== undefined;
 }
 
 /** The present copy if it stays, or the present failure to make one. */

@@ -12,6 +12,7 @@ import { noFacts } from "../kit/node-facts";
 import { type Instance, launched } from "../services/state/instance";
 import { whatIfFramework } from "./commands";
 import { predict } from "./predict";
+import { judgePromise } from "./promise";
 import type { Snapshot } from "./snapshot";
 
 const nodes = ["n1", "n2", "n3"];
@@ -223,6 +224,19 @@ describe("a standby copy", () => {
 
   it("is no help if its node dies too", () => {
     expect(effect({}, ["n2", "n3"])).toMatchObject({ loss: { kind: "everything" } });
+  });
+
+  it.each([
+    [{}, ["db"]],
+    [{ essential: false }, []],
+    [{ essential: false, standby: true }, ["db"]],
+  ])("that is still to come for a volume with %j needs room for %j", (more, needy) => {
+    const db = serviceSpec("db", { memMiB: 2000, volumes: [{ volume: "data", target: "/d" }] });
+    const volumes = new Map([["data", { ...data, ...more, sizeMiB: 0 }]]);
+    const { breaches } = atOnce(judgePromise(snapshotOf([[db, "n2"]], { volumes })));
+    expect(breaches.map(({ name, outcome }) => [name, outcome])).toEqual(
+      needy.map((name) => [name, "does-not-fit"]),
+    );
   });
 });
 
