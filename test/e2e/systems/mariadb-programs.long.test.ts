@@ -218,13 +218,14 @@ describe("a drill's check", () => {
     expect(await check("mariadb", "-e", "SELECT 1 FROM shop.missing")).toMatch(/^1 /);
   });
 
+  const scrub = (statement: string) =>
+    site.runAs(
+      member,
+      [`--volume=${copy}:/data`],
+      ["sh", "/program/scrub-copy.sh", "mariadb", "-e", statement],
+    );
+
   it("is followed in a refresh by new files, without former values and the original's users", async () => {
-    const scrub = (statement: string) =>
-      site.runAs(
-        member,
-        [`--volume=${copy}:/data`],
-        ["sh", "/program/scrub-copy.sh", "mariadb", "-e", statement],
-      );
     // The MD5 of "4321".
     const traces = async () =>
       (await attempt("grep", ["-rl", "d93591bdf7860e1e4ee2fca799911215", copy])).stdout;
@@ -241,6 +242,23 @@ describe("a drill's check", () => {
     expect([await traces(), await rowOf(objects)]).toEqual(["", before]);
     expect(await rowOf("SELECT COUNT(*), MAX(text + 0) FROM shop.wide")).toBe("5000\t5000");
     expect(await rowOf("SELECT COUNT(*) FROM mysql.user WHERE host = '%'")).toBe("0");
+  });
+
+  it("is followed in a refresh by all that a dump finds hard, except for broken views", async () => {
+    const hard = `USE shop; CREATE TABLE odd (kept INT, gone INT, big LONGBLOB);
+      INSERT INTO odd VALUES (1, 2, REPEAT(x'ff', 34 * 1024 * 1024));
+      CREATE DEFINER = shop FUNCTION doubled(n INT) RETURNS INT DETERMINISTIC RETURN 2 * n;
+      CREATE DEFINER = shop VIEW calls AS SELECT doubled(kept) FROM odd;
+      CREATE DEFINER = nobody VIEW orphan AS SELECT kept FROM odd;
+      CREATE VIEW \`bro\`\`ken\` AS SELECT gone FROM odd; ALTER TABLE odd DROP gone`;
+    expect(await check("mariadb", "-e", hard)).toMatch(/^0 /);
+    const result = await scrub("UPDATE shop.odd SET kept = 3");
+    expect(`${result.code} ${textOf(result)}`).toMatch(
+      /^0 [^]*the view `shop`\.`bro``ken` is broken/,
+    );
+    const left = `SELECT kept, LENGTH(big), (SELECT GROUP_CONCAT(table_name ORDER BY 1)
+      FROM information_schema.views WHERE view_definition LIKE '%odd%' AND table_schema = 'shop') FROM shop.odd`;
+    expect(await check("mariadb", "-Ne", left)).toMatch(/^0 3\t35651584\tcalls\n/);
   });
 
   it("fails for a damaged page", async () => {
