@@ -225,6 +225,15 @@ describe("whoever follows the line", () => {
     expect(await outcomes("web")).toEqual(new Set(["stays-up"]));
   });
 
+  it("for a database's keeper does not exist", async () => {
+    await start();
+    await cluster.declare("data");
+    await deploy(serviceSpec("keeper", { near: "data" }));
+    const effects = await effectsOn("keeper");
+    expect(new Set(effects.map(({ outcome }) => outcome))).toContain("pauses");
+    expect(effects.flatMap(({ mend }) => mend ?? [])).toEqual([]);
+  });
+
   it("for a constraint gets a place", async () => {
     await start();
     const constraints = [{ attribute: "rack", operator: "LIKE", value: "r1" } as const];

@@ -122,7 +122,9 @@ function ofMoved({ spec, moved, serves, staying }: Case): Verdict {
     moved.length > 0 ? `${instances} to ${nodeWords(moved)}` : "enough instances are left";
   if (serves) return { outcome: "stays-up", reason };
   const isSingle = leastOf(spec) === 1 && staying.length === 0;
-  const mayDouble = isSingle && !spec.volumes && !spec.exclusive && spec.constraints.length === 0;
+  // A system puts its keepers near its volume, and no program can change their number.
+  const isBound = spec.volumes ?? spec.near ?? spec.exclusive;
+  const mayDouble = isSingle && !isBound && spec.constraints.length === 0;
   const line = spec.scale ? "'min: 2' in the 'scale'" : "'instances: 2'";
   return {
     outcome: "pauses",
