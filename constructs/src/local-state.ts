@@ -1,7 +1,7 @@
 /** Reads which resources a stack's local state has, while the stack is synthesized. */
 import { resolve } from "node:path";
 import { Annotations, TerraformBackend, type TerraformStack } from "./engine";
-import { type Backend, findState, textOf } from "./generated/terraform-state";
+import { findState, textOf } from "./generated/terraform-state";
 
 export interface StoredResource {
   readonly address: string;
@@ -59,7 +59,7 @@ export function warnOfCutOffState(stack: TerraformStack): void {
 function stateFileOf(stack: TerraformStack): string | undefined {
   const backend = stack.node.findAll().find((one) => TerraformBackend.isBackend(one));
   const { terraform } = (backend?.toTerraform() ?? {}) as {
-    readonly terraform?: { readonly backend?: { readonly local?: Backend["config"] } };
+    readonly terraform?: { readonly backend?: { readonly local?: object } };
   };
   const local = terraform?.backend?.local;
   if (!local) return undefined;

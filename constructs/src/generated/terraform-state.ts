@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
-export interface Backend {
+interface Backend {
   /** Default: "local". */
   readonly type?: string;
   readonly config?: { readonly path?: string | null; readonly workspace_dir?: string | null };
