@@ -24,6 +24,8 @@ let image = "";
 const scrubs = {
   db: ["psql", "shop", "-c", "update users set email = id || '@example.org'"],
   files: ["sh", "-c", "rm -r /files/passports"],
+  // This volume never has a file.
+  spool: ["touch", "/spool/scrubbed"],
 };
 
 function addStages(cluster: Cluster): void {
@@ -39,11 +41,12 @@ function addStages(cluster: Cluster): void {
       ...from("db"),
     });
     const files = stage.addVolume("files", { ...common, size: "64MiB", ...from("files") });
+    const spool = stage.addVolume("spool", { ...common, size: "64MiB", ...from("spool") });
     stage.addService("web", {
       image,
       container: { entrypoint: ["sleep", "infinity"], init: true },
       uses: { DATABASE_URL: db.addDatabase("shop") },
-      volumes: [files.at("/files")],
+      volumes: [files.at("/files"), spool.at("/spool")],
     });
   }
 }
@@ -59,7 +62,8 @@ const dataOf = (stage: string): Promise<string[]> =>
     await sh(`${stage}-web`, "cd /files && find . -type f | sort | xargs"),
   ]);
 const refresh = ["volumes", "refresh", "--scope", "staging"];
-const backUp = () => Promise.all(["db", "files"].map((one) => covey("run", `backup-prod-${one}`)));
+const backUp = () =>
+  Promise.all(Object.keys(scrubs).map((one) => covey("run", `backup-prod-${one}`)));
 const repositories = (): Promise<unknown> =>
   site.lab.host("h1").shell("find /tmp/backups/volume-prod-* -type f | sort | xargs sha256sum");
 /** The files with the personal value, in all copies that the stage's database has on any host. */
@@ -116,6 +120,7 @@ describeWith("a lab", missingForLab, "a refresh of staging", () => {
     expect(volumes.map(({ spec, refresh: own }) => [spec.name, own?.phase])).toEqual([
       ["staging-db", "done"],
       ["staging-files", "done"],
+      ["staging-spool", "done"],
     ]);
     expect(await dataOf("staging")).toEqual(["1@example.org 2@example.org", "./logo"]);
     expect(await dataOf("prod")).toEqual([`${personal} ${personal}`, "./logo ./passports/ada"]);

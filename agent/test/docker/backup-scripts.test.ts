@@ -158,6 +158,14 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       expect(await restored()).toBe("22");
     });
 
+    it("give a refresh an empty copy of a volume that never had files, but fail a restore", async () => {
+      await succeeds(backUp(undefined, { ...here, COVEY_HAD_BACKUP: "" }));
+      await fails(bench.run("restore", {}), 75);
+      expect(await succeeds(bench.run("restore", { COVEY_NEWEST: "1" }))).toContain(
+        "so is the copy",
+      );
+    });
+
     it("refuse an empty copy on another node, or of another member", async () => {
       await succeeds(backUp("22", { ...here, COVEY_HAD_BACKUP: "" }));
       const elsewhere = { ...here, COVEY_SOURCE_NODE: "n2" };

@@ -3,7 +3,7 @@
 #
 # BACKUP: an id, or "latest".
 # COVEY_OWN_DATA: the volume's node or cluster is gone, so "latest" means the data that the volume had.
-# COVEY_NEWEST: a refresh copies the data that was backed up last, so "latest" is never ambiguous.
+# COVEY_NEWEST: a refresh copies the data that was backed up last, so "latest" is never ambiguous, and may be empty.
 # COVEY_RESTORE_TIME, COVEY_RESTORE_SECONDS: in place of BACKUP. The last backup before that time is restored,
 #   and the archives of the next ones go to /data/replay/1, /data/replay/2 and so on.
 : "${BACKUP:=}" "${COVEY_RESTORE_TIME:=}"
@@ -33,6 +33,7 @@ elif [ "$BACKUP" = latest ]; then
     "$COLUMN_NAMES""$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
   if [ -z "$backup" ] && [ -n "${COVEY_DRILL:-}" ]; then echo "All backups are empty, so the drill has no file to try." && exit; fi
+  if [ -z "$backup" ] && [ -n "${COVEY_NEWEST:-}" ]; then echo "All backups are empty, and so is the copy." && exit; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
   if [ "$backup" = ambiguous ]; then
     fail 76 "These backups of '$VOLUME' hold different data, so 'latest' is ambiguous. Name one by its id."
