@@ -3,6 +3,7 @@ import type { JobSpec } from "../../model/job";
 import type { Refusal } from "../../model/sharing/scheduler";
 import { shownProvision } from "../../model/task/provision";
 import { fingerprint } from "../../model/fingerprint";
+import type { Home } from "../kit/leading-cause";
 import type { RanFor } from "./ran-for";
 import type { Round, Run } from "./run";
 
@@ -115,6 +116,8 @@ export interface JobState {
   readonly endings: Map<number, string | undefined>;
   /** Why each node refused the last container that found no place. */
   refusals: readonly Refusal[];
+  /** The only node that may take that container. */
+  home?: Home | undefined;
   /** The last offers had no place for its next container. */
   unplaced?: boolean;
   /** As `AttemptPlan.isEarly`, for that container. */

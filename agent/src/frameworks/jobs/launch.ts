@@ -9,6 +9,7 @@ import type { AttemptPlan } from "../kit/job-owner";
 import { launchedTask } from "../kit/known-task";
 import { OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
+import { addRefusals } from "../kit/refusals";
 import { VolumeNeed } from "../kit/volume-places";
 import { spreadingVolumes } from "../kit/volume-spread";
 import { nextParts, type Place } from "./advance";
@@ -107,7 +108,8 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
   const { placing, placement, labels } = placeFor(state, run, found, pass.rooms);
   job.isEarly = found.isEarly;
   if (placement.kind === "refused") {
-    job.refusals = placement.refusals;
+    job.refusals = addRefusals(job.refusals, placement.refusals, state.nodes.fit);
+    job.home = volumes?.homeFor(spec.name);
     job.unplaced = true;
     return spec.everywhere === true || volumes?.isReplica === true;
   }
@@ -118,6 +120,7 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
   placing.fill(taskResources(task));
   room.nextPort = nextPort;
   job.refusals = [];
+  job.home = undefined;
   state.tasks.set(task.id, { isHeld: true, ...launchedTask(task, room.node, at.nowMs) });
   const number = part.count + 1;
   const { id, node } = { id: task.id, node: room.node };

@@ -15,7 +15,7 @@ import { ControlError } from "../../ports/control";
 import type { Instant } from "../../ports/framework";
 import { OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
-import { listRefusals, mergeRefusals } from "../kit/refusals";
+import { addRefusals, listRefusals, mergeRefusals } from "../kit/refusals";
 import { rankerOf, resourcesOf } from "../kit/room-want";
 import { VolumeNeed } from "../kit/volume-places";
 import { volumeWaitOfMounts } from "./start-limit";
@@ -239,7 +239,8 @@ export class OneOffPlacer {
     const placing = new Placing(this.termsOf(spec, pass.rooms));
     const placement = placing.next();
     if (placement.kind === "refused") {
-      oneOff.wanted.refusals = placement.refusals;
+      const { refusals = [] } = oneOff.wanted;
+      oneOff.wanted.refusals = addRefusals(refusals, placement.refusals, this.state.nodes.fit);
       return;
     }
     const { room } = placement;

@@ -6,6 +6,7 @@ import type { AttemptPlan, JobOwner } from "../kit/job-owner";
 import type { KnownTask } from "../kit/known-task";
 import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { KnownNodes } from "../kit/nodes";
+import { leadingFirst } from "../kit/leading-cause";
 import { mergeRefusals } from "../kit/refusals";
 import { Sweep } from "../../model/sharing/sweep";
 import type { Volumes } from "../kit/volume-places";
@@ -95,12 +96,13 @@ export class JobsState {
   }
 
   /** Why no node takes the job's container, once for each node. */
-  refusalsOf({ name, refusals }: JobState): Refusal[] {
+  refusalsOf({ name, refusals, home }: JobState): Refusal[] {
     // It takes no ordinary offers, so the reasons for those say nothing.
     if (this.yielding.has(name)) return [];
     const own = new Map(refusals.map((one) => [one.node, one]));
     const merged = mergeRefusals(own, this.masterRefusals());
-    return [...new Map([...own, ...merged.map((one) => [one.node, one] as const)]).values()];
+    const all = new Map([...own, ...merged.map((one) => [one.node, one] as const)]);
+    return leadingFirst([...all.values()], home);
   }
 
   retryAtMs(part: Part): number {

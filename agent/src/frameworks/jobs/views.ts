@@ -5,6 +5,8 @@ import { shownProvision } from "../../model/task/provision";
 import type { Instant } from "../../ports/framework";
 import { nextTimes } from "../../lib/calendar/schedule";
 import { formatTime } from "../../lib/calendar/time";
+import { causeOnOnlyNode } from "../kit/leading-cause";
+import { listRefusals } from "../kit/refusals";
 import { earlierRun } from "./begin";
 import { damagedSentence } from "./damaged";
 import type { JobState } from "./job-state";
@@ -95,24 +97,34 @@ function storedProblem(
   return missing === undefined ? undefined : `it follows job '${missing}', which does not exist`;
 }
 
-function troubleOfRun(
-  state: JobsState,
-  { name, refusals, isEarly }: JobState,
-  run: Run,
-): Trouble | undefined {
+function troubleOfRun(state: JobsState, job: JobState, run: Run): Trouble | undefined {
+  const { name, refusals, isEarly } = job;
   const { id, blocked } = run;
   if (isAway(run)) return { problem: awaySentence(run) };
   if (isEarly) return undefined;
-  if (refusals.length > 0 && stateOf(run) === "waiting")
-    return {
-      problem: `run ${id} finds no node: 'covey why ${name}' says why`,
-      brief: "its run waits, because no node takes its container",
-    };
+  if (refusals.length > 0 && stateOf(run) === "waiting") return withoutNode(state, job, run);
   if (blocked === undefined)
     return isOutdated(run) ? { problem: outdatedSentence(name, run) } : undefined;
   const cause = volumeWaitOf(state, run);
   const problem = `run ${id} has not ended, so ${blocked} later ${blocked === 1 ? "time was" : "times were"} skipped${cause ? `: ${cause}` : ""}`;
   return { problem };
+}
+
+function withoutNode(state: JobsState, job: JobState, { id }: Run): Trouble {
+  // Each status asks, so the master's reasons are read only for a job that a volume binds.
+  const only = job.home && causeOnOnlyNode(state.refusalsOf(job), job.home);
+  return {
+    problem: `run ${id} finds no node: ${only ? `${only.cause}. ${only.wayOut}` : `'covey why ${job.name}' says why`}`,
+    brief: `its run waits, because ${only?.cause ?? "no node takes its container"}`,
+  };
+}
+
+/** The first refusal is the one that matters most. */
+function refusedSentence({ home }: JobState, { id }: Run, refusals: readonly Refusal[]): string {
+  const only = causeOnOnlyNode(refusals, home);
+  return only
+    ? `run ${id} waits, because ${only.cause}. ${only.wayOut}`
+    : `no node takes a container of run ${id} (${listRefusals(refusals.slice(0, 1))}): ask for less, relax the constraints, or add a node`;
 }
 
 /** Whether the run has failed by a definition that has changed since. */
@@ -164,8 +176,7 @@ function summaryOf(
   if (earlier) return `run ${run.id} waits until run ${earlier.id} has ended`;
   const retryMs = Math.max(...run.parts.map((part) => state.retryAtMs(part))) - at.nowMs;
   if (retryMs > 0) return `run ${run.id} is tried again in ${Math.ceil(retryMs / 1000)} s`;
-  if (refusals.length > 0)
-    return `no node takes a container of run ${run.id}: ask for less, relax the constraints, or add a node`;
+  if (refusals.length > 0) return refusedSentence(job, run, refusals);
   const cause = state.yielding.has(job.name) ? noIdleRoom : volumeWaitOf(state, run);
   return cause
     ? `run ${run.id} waits, because ${cause}`

@@ -1,4 +1,5 @@
 import type { Refusal } from "../../model/sharing/scheduler";
+import { causeOnOnlyNode, type Home, leadingFirst } from "./leading-cause";
 
 /** The tasks without a place, in the terms of their framework. */
 export interface Unplaced {
@@ -11,6 +12,7 @@ export interface Unplaced {
   readonly portsWayOut: string;
   /** The attribute that says how many tasks there are; undefined: there is none. */
   readonly countedBy?: string | undefined;
+  readonly home?: Home | undefined;
 }
 
 /** The sentence names at most this many nodes and counts the others. */
@@ -20,14 +22,18 @@ const nodesListed = 8;
 export function explainRefusals(what: Unplaced, refusals: readonly Refusal[]): string {
   if (refusals.length === 0)
     return `no node is there to take ${oneOf(what)}: add a node, or wait for one to come back`;
+  const only = causeOnOnlyNode(refusals, what.home);
+  if (only) return `${only.cause}. ${only.wayOut}`;
   const [lack, wayOut] = lackOf(what, refusals);
-  return `${lack}: ${listRefusals(refusals)}. ${wayOut}`;
+  return `${lack}: ${listRefusals(leadingFirst(refusals))}. ${wayOut}`;
 }
 
 /** The cause with one node as an example. undefined: there is no node. */
 export function briefRefusals(what: Unplaced, refusals: readonly Refusal[]): string | undefined {
-  const [first] = refusals;
-  return first && `${lackOf(what, refusals)[0]}. On ${first.node}: ${first.message}`;
+  const [first] = leadingFirst(refusals);
+  if (!first) return undefined;
+  const only = causeOnOnlyNode(refusals, what.home);
+  return only?.cause ?? `${lackOf(what, refusals)[0]}. On ${first.node}: ${first.message}`;
 }
 
 export function listRefusals(refusals: readonly Refusal[]): string {
@@ -84,4 +90,14 @@ export function mergeRefusals(
   return masters.map((refusal) =>
     hollowRules.has(refusal.rule) ? (ours.get(refusal.node) ?? refusal) : refusal,
   );
+}
+
+/** Nodes may be offered one by one, so their reasons add up. A node that takes no tasks drops out. */
+export function addRefusals(
+  earlier: readonly Refusal[],
+  latest: readonly Refusal[],
+  fit: ReadonlyMap<string, unknown>,
+): Refusal[] {
+  const all = [...earlier.filter(({ node }) => fit.has(node)), ...latest];
+  return [...new Map(all.map((one) => [one.node, one])).values()];
 }

@@ -15,6 +15,7 @@ import {
 } from "../../model/volume/record";
 import { jobsOf, volumesRole } from "../../model/volume/volume";
 import { explainNode } from "./constraints";
+import type { Home } from "./leading-cause";
 import type { Candidate } from "./placement";
 import { StoredCollection } from "./stored-items";
 
@@ -113,6 +114,22 @@ export class VolumeNeed {
     return this.uses.flatMap(({ member }) => member.copy?.node ?? []);
   }
 
+  /** The node to which a volume binds an instance, or a run of this job. undefined: it has a choice. */
+  homeFor(job?: string): Home | undefined {
+    for (const { volume, number, member, mount } of this.uses) {
+      const { staged } = volume.states[0] ?? {};
+      const at = (node: string, words: string): Home => {
+        return { node, volume: volume.name, bond: `${words} node ${node}` };
+      };
+      if (staged && staged.job === job)
+        return at(staged.copy.node, `the second copy of volume '${volume.name}' is on`);
+      const mayLeave = follows(volume, number) || (member.replaceable && job === undefined);
+      if (member.copy && !mayLeave && !isReachedAnywhere(member, mount))
+        return at(member.copy.node, `${titleOf(volume, number)} is on`);
+    }
+    return undefined;
+  }
+
   /** Whether the task decides on which node's disk a volume will lie. */
   get makesCopy(): boolean {
     return this.uses.some(
@@ -208,13 +225,16 @@ function explainUse(
   const { copy, fresh } = member;
   const title = titleOf(volume, number);
   if (follows(volume, number)) return `${title} waits for the restored member`;
-  // A restore fills a copy on that copy's node, and a snapshot is taken there.
-  if (copy?.storage && !member.restore && !mount.snapshot)
-    return explainConstraints(volume, candidate);
+  if (isReachedAnywhere(member, mount)) return explainConstraints(volume, candidate);
   if (copy) return copy.node === candidate.node ? undefined : `${title} is on node ${copy.node}`;
   if (!fresh) return `${title} is lost`;
   if (member.staged?.imported) return `${title} waits for its import`;
   return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);
+}
+
+/** A restore fills a copy on that copy's node, and a snapshot is taken there. */
+function isReachedAnywhere({ copy, restore }: Member, { snapshot }: VolumeMount): boolean {
+  return Boolean(copy?.storage) && !restore && !snapshot;
 }
 
 function tooFew({ name, members }: Volume): string {

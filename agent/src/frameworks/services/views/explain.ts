@@ -9,6 +9,7 @@ import { watchMsOf } from "../../../model/rollout";
 import type { Refusal } from "../../../model/sharing/scheduler";
 import { shownProvision } from "../../../model/task/provision";
 import { isLostSight, isReady } from "../../kit/known-task";
+import { leadingFirst } from "../../kit/leading-cause";
 import { briefRefusals, explainRefusals, mergeRefusals } from "../../kit/refusals";
 import { asUnplaced, missingSentence } from "../placement/no-place";
 import type { Standing } from "../reconcile/modes/mode";
@@ -111,14 +112,15 @@ function canaryView({ service: { spec }, counts }: ViewInput, wanted: number): C
 export function explainService(input: ViewInput): WhyView {
   const { spec, search, failures } = input.service;
   const view = viewService(input);
+  const refusals =
+    search.unplaced && !input.recovering ? mergeRefusals(search.refusals, input.refusals) : [];
   return {
     service: spec.name,
     wanted: input.standing.wanted,
     healthy: view.healthy,
     summary: summaryOf(input, view),
     ...(view.scale && { scale: view.scale }),
-    refusals:
-      search.unplaced && !input.recovering ? mergeRefusals(search.refusals, input.refusals) : [],
+    refusals: leadingFirst(refusals, input.standing.home?.()),
     failures: failures.recent.map(failureView),
   };
 }
@@ -238,7 +240,7 @@ function explainNoPlace({ service, standing, refusals: ofMaster }: ViewInput): T
     return {
       problem: missingSentence(service.spec.name, refusalsOn(standing.perNode.next(), refusals)),
     };
-  const what = asUnplaced(service.spec);
+  const what = { ...asUnplaced(service.spec), home: standing.home?.() };
   return { problem: explainRefusals(what, refusals), brief: briefRefusals(what, refusals) };
 }
 

@@ -95,7 +95,9 @@ function standing(sight: Sight): Standing {
   if (known.isWhole || isBlocked(service.holds, "new-version")) return known;
   // Only an exclusive member is still seen on a lost node.
   if (service.spec.exclusive && seen.some(isLostSight)) return { ...known, shortage: "held" };
-  return { ...known, shortage: shortageOfMembers(service, counts, absentOf(sight, all)) };
+  const home = () =>
+    needs.map((need, number) => (staying[number] ? undefined : need.homeFor())).find(Boolean);
+  return { ...known, home, shortage: shortageOfMembers(service, counts, absentOf(sight, all)) };
 }
 
 /** An agent pulls the image first, which may take longer than a volume's problem lasts. */

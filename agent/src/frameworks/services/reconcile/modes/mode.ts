@@ -1,3 +1,4 @@
+import type { Home } from "../../../kit/leading-cause";
 import type { MembersToStop } from "../../state/stops";
 import type { Sight } from "../../state/sight";
 import type { Kill, Launch } from "../plan";
@@ -26,6 +27,8 @@ export interface Standing {
   readonly shortage?: Shortage | undefined;
   /** Why an instance does not get its volumes. */
   readonly volumeProblem?: string | undefined;
+  /** The node that has the volume of the first missing instance. */
+  readonly home?: () => Home | undefined;
   /** Only for a service with an instance on each node. */
   readonly perNode?: {
     /** How many nodes have a ready instance of the present version. */
