@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type ApiClient, ApiError, type CallOptions } from "../contract/index";
 import { pagesOf } from "../contract/log-pages";
 import type { FoundLine, KeptLine, LogPage, LogSearchQuery } from "../contract/log-search";
+import { namesInScope } from "../contract/text/scope-search";
 import { withoutTerminalCodes } from "../model/terminal-codes";
 import { UsageError } from "./usage-error";
 
@@ -65,19 +66,20 @@ export async function subjectOf(
   name: string | undefined,
   scope: string | undefined,
 ): Promise<Pick<LogSearchQuery, "names" | "except" | "task">> {
-  if (name !== undefined) {
-    const whole = scope === undefined || name.startsWith(`${scope}-`) ? name : `${scope}-${name}`;
-    return /[./]/.test(whole) ? { task: whole.replace("/", ".") } : { names: whole };
-  }
-  if (scope === undefined) return {};
+  if (scope === undefined) return name === undefined ? {} : subjectNamed(name);
+  if (name?.startsWith(`${scope}-`)) return subjectNamed(name);
   // The nodes know only names. The master knows those whose scope is not the one that they begin with.
   const lists = await Promise.allSettled([client.services(), client.jobs()]);
-  const odd = lists
-    .flatMap((list) => (list.status === "fulfilled" ? list.value.map(({ spec }) => spec) : []))
-    .filter((spec) => (spec.scope === scope) !== spec.name.startsWith(`${scope}-`));
-  const named = (isInside: boolean): string[] =>
-    odd.filter((spec) => (spec.scope === scope) === isInside).map((spec) => spec.name);
-  return { names: [`${scope}-*`, ...named(true)].join(), except: named(false).join() || undefined };
+  const workloads = lists.flatMap((list) =>
+    list.status === "fulfilled" ? list.value.map(({ spec }) => spec) : [],
+  );
+  if (name === undefined) return namesInScope(scope, workloads);
+  const isWhole = workloads.some((one) => one.scope === scope && one.name === name.split(/[./]/)[0]);
+  return subjectNamed(isWhole ? name : `${scope}-${name}`);
+}
+
+function subjectNamed(whole: string): Pick<LogSearchQuery, "names" | "task"> {
+  return /[./]/.test(whole) ? { task: whole.replace("/", ".") } : { names: whole };
 }
 
 /** The matches as text, the oldest first. */

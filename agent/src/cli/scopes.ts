@@ -77,7 +77,7 @@ export async function wholeName(
   const found = [`${scope}-${typed}`, typed].find((name) => names.includes(name));
   if (found !== undefined) return found;
   await requireScope(client, scope, call);
-  const short = names.map((name) => name.replace(`${scope}-`, "")).sort();
+  const short = names.map((name) => name.replace(new RegExp(`^${scope}-`), "")).sort();
   throw new UsageError(
     `scope '${scope}' has no service or job '${typed}': it has ${short.join(", ") || "only volumes"}`,
   );

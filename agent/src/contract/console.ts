@@ -103,7 +103,10 @@ export interface LiveTask {
 export type RunResult = Pick<
   RunView,
   "id" | "cause" | "state" | "nominalMs" | "round" | "startedMs" | "endedMs"
->;
+> & {
+  /** For how long its containers ran, without the waits between attempts. */
+  readonly ranMs?: number | undefined;
+};
 
 export interface LiveJob extends JobView {
   /** The last 20 runs that ended, newest first. Older ones may arrive a moment after the job. */

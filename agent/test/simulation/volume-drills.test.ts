@@ -156,6 +156,26 @@ describe("a drill", () => {
     },
   );
 
+  it("that has failed keeps its record, is in the activity, and gives way to a new one", async () => {
+    await deploy({});
+    rules.failingChecks.add("system");
+    await backUp();
+    await drill();
+    const failed = cluster.jobs.job("restore-data").lastEnded;
+    await expect(
+      world.settled(cluster.jobs.retryRun("restore-data", failed?.id ?? "")),
+    ).rejects.toThrow("begin another drill by 'covey volumes drill data'");
+    rules.failingChecks.clear();
+    await drill();
+    await drill();
+    expect(await world.settled(cluster.jobs.run("restore-data", failed?.id ?? ""))).toEqual(failed);
+    const texts = world.masterControl().activity().map(({ text }) => text);
+    expect(texts.filter((text) => text.startsWith("a drill"))).toEqual([
+      "a drill of volume 'data' passed again",
+      "a drill of volume 'data' failed",
+    ]);
+  });
+
   it("that has failed is repeated with the first backup that is an hour newer", async () => {
     await deploy({ backup: { ...backup, drill: { schedule: "R//P7D" } } });
     rules.failingChecks.add("system");

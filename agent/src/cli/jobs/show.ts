@@ -6,6 +6,7 @@ import {
   type JobView,
   type RunView,
 } from "../../contract/index";
+import { runTimeMs } from "../../contract/text/run-time";
 import { scopeColumn } from "../scopes";
 import { cell, table } from "../table";
 import { formatDuration, formatRelative } from "../../contract/text/durations";
@@ -77,8 +78,9 @@ export function showRuns(runs: readonly RunView[]): string {
   );
 }
 
-function formatDurationRun({ startedMs, endedMs = Date.now() }: RunView): string | undefined {
-  return startedMs === undefined ? undefined : formatDuration(endedMs - startedMs);
+function formatDurationRun(run: RunView): string | undefined {
+  const ms = runTimeMs(run, Date.now());
+  return ms === undefined ? undefined : formatDuration(ms);
 }
 
 const nodesShown = 3;

@@ -2,6 +2,7 @@ import type { JobView, JobWhyView } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
 import type { Refusal } from "../../model/sharing/scheduler";
 import { shownProvision } from "../../model/task/provision";
+import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { Instant } from "../../ports/framework";
 import { nextTimes } from "../../lib/calendar/schedule";
 import { formatTime } from "../../lib/calendar/time";
@@ -25,7 +26,7 @@ export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
   const undelivered = undeliveredOf(job);
   const newest = open.at(-1) ?? last;
   return {
-    spec: shownSpec(spec ?? unreadableSpec(name)),
+    spec: shownSpec(spec ? inScopeOfVolume(state, spec) : unreadableSpec(name)),
     paused,
     nextMs: paused ? [] : comingTimes(job, at),
     open: open.length,
@@ -53,6 +54,13 @@ export function* troublesOf(state: JobsState): Generator<JobTrouble> {
     const last = newest && { state: stateOf(newest) };
     yield { spec, failures, open: open.length, last, undelivered, problem: undefined, ...trouble };
   }
+}
+
+/** A volume's jobs are stored without a scope, and belong to that of their volume. */
+function inScopeOfVolume({ volumes }: JobsState, spec: JobSpec): JobSpec {
+  const { name = "", scope } = volumes.get(spec.env[ownerVariable] ?? "") ?? {};
+  const isOwn = scope !== undefined && Object.values(jobsOf(name)).includes(spec.name);
+  return isOwn ? { ...spec, scope } : spec;
 }
 
 function shownSpec({ provision, notify, ...spec }: JobSpec): JobView["spec"] {

@@ -39,6 +39,8 @@ export interface JobOwner {
   plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined;
   /** A sentence for the code with which the job's container has ended. */
   explainExit(job: JobSpec, exitCode: number): string | undefined;
+  /** Why nobody may repeat the job's runs, with the way out. undefined: anybody may. */
+  explainNoRetry?(job: JobSpec): string | undefined;
 }
 
 /** Asks `first`, and then `second`. */
@@ -46,5 +48,6 @@ export function eitherOwner(first: JobOwner, second: JobOwner): JobOwner {
   return {
     plan: (...asked) => first.plan(...asked) ?? second.plan(...asked),
     explainExit: (...asked) => first.explainExit(...asked) ?? second.explainExit(...asked),
+    explainNoRetry: (job) => first.explainNoRetry?.(job) ?? second.explainNoRetry?.(job),
   };
 }

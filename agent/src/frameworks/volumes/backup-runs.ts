@@ -86,6 +86,18 @@ export class BackupRuns implements JobOwner {
     return doesNotOpen.includes(exitCode) && isFolder(job) ? `${why}. ${ofFolders}` : why;
   }
 
+  /** Such a run fills or checks a copy that the volume has made for it, and has discarded since. */
+  explainNoRetry(job: JobSpec): string | undefined {
+    const { name, scope } = this.volumeOf(job) ?? {};
+    if (name === undefined || job.name === jobsOf(name).backup) return undefined;
+    const { restore, refresh } = jobsOf(name);
+    const waysOut = {
+      [restore]: `begin another drill by 'covey volumes drill ${name}', or another restore by 'covey volumes restore ${name}'`,
+      [refresh]: `begin another refresh by 'covey volumes refresh${scope === undefined ? "" : ` --scope ${scope}`}'`,
+    };
+    return `volume '${name}' starts the runs of job '${job.name}' itself: ${waysOut[job.name] ?? "it tries again after a minute"}`;
+  }
+
   private volumeOf({ name, env }: JobSpec): Volume | undefined {
     const volume = this.registry.volumes.get(env[ownerVariable] ?? "");
     return volume && Object.values(jobsOf(volume.name)).includes(name) ? volume : undefined;

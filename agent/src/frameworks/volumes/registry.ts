@@ -122,7 +122,7 @@ export class Registry {
         const before = this.volumes.get(one.name);
         if (!before) return [];
         checkChange(before, one);
-        return [...endOfStaging(before, one), ...takeoverIn(before, one)];
+        return [endOfStaging, endOfDrill, takeoverIn].flatMap((find) => find(before, one));
       });
       await this.host.commit(
         changed.map((one) =>
@@ -226,6 +226,15 @@ function endOfStaging({ states: [before] }: Volume, { name, states: [after] }: V
     after?.restoreId === staged.key
       ? `${work} replaced the data of volume '${name}'`
       : `${work} ended without replacing the data of volume '${name}'`;
+  return [{ kind: "volume", name, text }];
+}
+
+/** A drill that passes is news only after one that has failed. */
+function endOfDrill({ states: [before] }: Volume, { name, states: [after] }: Volume): Deed[] {
+  const [earlier = {}, { endedMs, failure } = {}] = [before?.drills, after?.drills];
+  const isNews = endedMs !== undefined && endedMs !== earlier.endedMs;
+  if (!isNews || (failure ?? earlier.failure) === undefined) return [];
+  const text = `a drill of volume '${name}' ${failure === undefined ? "passed again" : "failed"}`;
   return [{ kind: "volume", name, text }];
 }
 

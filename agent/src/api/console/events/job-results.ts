@@ -1,5 +1,6 @@
 import type { LiveJob, RunResult } from "../../../contract/console";
 import type { JobView, RunView } from "../../../contract/index";
+import { runTimeMs } from "../../../contract/text/run-time";
 import type { JobsCommands } from "../../../frameworks/jobs/commands";
 import type { Clock } from "../../../ports/clock";
 
@@ -84,6 +85,8 @@ function hasEnded({ state }: RunView): boolean {
   return state !== "waiting" && state !== "running";
 }
 
-function resultOf({ id, cause, state, nominalMs, round, startedMs, endedMs }: RunView): RunResult {
-  return { id, cause, state, nominalMs, round, startedMs, endedMs };
+function resultOf(run: RunView): RunResult {
+  const { id, cause, state, nominalMs, round, startedMs, endedMs } = run;
+  const ranMs = endedMs === undefined ? undefined : runTimeMs(run, endedMs);
+  return { id, cause, state, nominalMs, round, startedMs, endedMs, ranMs };
 }
