@@ -74,7 +74,9 @@ export async function subjectOf(
     list.status === "fulfilled" ? list.value.map(({ spec }) => spec) : [],
   );
   if (name === undefined) return namesInScope(scope, workloads);
-  const isWhole = workloads.some((one) => one.scope === scope && one.name === name.split(/[./]/)[0]);
+  const isWhole = workloads.some(
+    (one) => one.scope === scope && one.name === name.split(/[./]/)[0],
+  );
   return subjectNamed(isWhole ? name : `${scope}-${name}`);
 }
 

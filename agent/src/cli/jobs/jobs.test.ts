@@ -63,7 +63,11 @@ describe("covey jobs", () => {
 test("covey runs: the newest first, with where and how long", async () => {
   const { jobs } = line.fake;
   const startedMs = Date.now() - 3.5 * hourMs;
-  const attempts = ["n1", "n2"].map((node) => sampleAttempt(`t.${node}`, { node }));
+  // The second attempt is a retry, half an hour after the first.
+  const attempts = [
+    sampleAttempt("t.n1", { node: "n1", startedMs, endedMs: startedMs + 100_000 }),
+    sampleAttempt("t.n2", { node: "n2", startedMs: startedMs + 1_800_000, endedMs: undefined }),
+  ];
   jobs.views = [sampleJob("ingest")];
   jobs.looks.set("ingest/r8", [
     sampleRun("ingest", "r8", { state: "waiting", cause: "request", message: "waits for r7" }),
@@ -74,7 +78,7 @@ test("covey runs: the newest first, with where and how long", async () => {
       message: "exited with 3",
       attempts,
       startedMs,
-      endedMs: startedMs + 125_000,
+      endedMs: startedMs + 1_825_000,
     }),
   ]);
   expect((await line.run("runs", "ingest")).out).toBe(

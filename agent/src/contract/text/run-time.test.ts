@@ -4,8 +4,23 @@ import { runTimeMs } from "./run-time";
 type Span = readonly [startedMs?: number, endedMs?: number];
 
 it.each<[string, Span[], number | undefined]>([
-  ["leaves out the wait before a retry", [[0, 14], [1800, 1814]], 28],
-  ["counts parts that run side by side once", [[5, 20], [0, 10], [6, 8]], 20],
+  [
+    "leaves out the wait before a retry",
+    [
+      [0, 14],
+      [1800, 1814],
+    ],
+    28,
+  ],
+  [
+    "counts parts that run side by side once",
+    [
+      [5, 20],
+      [0, 10],
+      [6, 8],
+    ],
+    20,
+  ],
   ["counts a running attempt until now", [[0, 14], [1990]], 24],
   ["is unknown before a container starts", [[]], undefined],
 ])("the time of a run %s", (_name, spans, ms) => {

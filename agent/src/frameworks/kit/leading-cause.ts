@@ -71,15 +71,18 @@ const scarce: Readonly<Record<string, string>> = {
   gpus: "GPUs",
 };
 
-function faultOf({ rule, message, lacks = "" }: Refusal): string {
+function faultOf({ rule, message, lacks }: Refusal): string {
   if (rule === "unreachable") return "is dead or cut off";
-  if (rule === "resources") return `lacks ${scarce[lacks] ?? "room"} (${message})`;
-  return /^it (is|was|has) /.test(message) ? message.slice("it ".length) : `refuses it (${message})`;
+  if (rule === "resources") return `lacks ${scarce[lacks ?? ""] ?? "room"} (${message})`;
+  return /^it (is|was|has) /.test(message)
+    ? message.slice("it ".length)
+    : `refuses it (${message})`;
 }
 
 function mendOf(refusal: Refusal): string {
   const { node, rule } = refusal;
   if (isAway(refusal)) return `Bring ${node} back`;
-  if (rule === "draining") return `Let ${node} take tasks again ('covey undrain ${node}' ends a drain)`;
+  if (rule === "draining")
+    return `Let ${node} take tasks again ('covey undrain ${node}' ends a drain)`;
   return rule === "resources" ? `Ask for less, free ${node}` : `Remove that obstacle on ${node}`;
 }
