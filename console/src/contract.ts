@@ -26,6 +26,8 @@ export {
   thingKey,
 } from "../../agent/src/contract/text/effect-words";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
+export { runTimeMs } from "../../agent/src/contract/text/run-time";
+export { namesInScope, type Workload } from "../../agent/src/contract/text/scope-search";
 export {
   code,
   constraint,

@@ -32,7 +32,12 @@ export function setQueryValue(name: string, value: string): void {
   const url = new URL(location.href);
   if (value === "") url.searchParams.delete(name);
   else url.searchParams.set(name, value);
-  history.replaceState(null, "", url);
+  replaceAddress(url.href);
+}
+
+/** Unlike `navigate`, it leaves no step for the browser's Back. */
+export function replaceAddress(href: string): void {
+  history.replaceState(null, "", href);
   readAddress();
 }
 

@@ -50,3 +50,19 @@ const dates = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium" });
 export function formatDate(atMs: number): string {
   return dates.format(atMs);
 }
+
+/** `2 Mar 2026, 14:03:59` in the reader's time zone. */
+export function formatExact(atMs: number): string {
+  return `${formatDate(atMs)}, ${formatClock(atMs)}`;
+}
+
+/** A time in quotes or after a flag belongs to a command, which must work in any zone. */
+const timeInProse = /(?<!['"=/]|--[a-z-]+ )\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
+
+/** The agent's sentences give times in UTC. A page has only the reader's zone. */
+export function withLocalTimes(text: string): string {
+  return text.replaceAll(timeInProse, (time) => {
+    const atMs = Date.parse(time);
+    return Number.isNaN(atMs) ? time : formatExact(atMs);
+  });
+}

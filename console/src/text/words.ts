@@ -1,10 +1,14 @@
+import { withLocalTimes } from "./times";
+
 export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The API's messages are parts of sentences. This makes a whole one. */
-export function sentence(text: string): string {
-  const capital = capitalized(text);
+/** The API's messages are parts of sentences. This makes a whole one, in the reader's time zone. */
+export function sentence(part: string): string {
+  const text = withLocalTimes(part);
+  const beginsWithName = /^[a-z]+[-\d._/]\w|^[a-z]+\d/.test(text);
+  const capital = beginsWithName ? text : capitalized(text);
   return text === "" || /[.!?]$/.test(text) ? capital : `${capital}.`;
 }
 

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import type { ActivityKind, ActivityView } from "../../contract";
 import { live } from "../../live/cluster";
 import { links } from "../../route/links";
+import { withLocalTimes } from "../../text/times";
 import { sentence } from "../../text/words";
 import { Section } from "../../ui/page";
 import { RelativeTime } from "../../ui/time";
@@ -30,7 +31,8 @@ export function actorOf({ cause, by }: ActivityView): string | undefined {
 export function EntryText({ entry }: { readonly entry: ActivityView }): VNode {
   const { kind, name } = entry;
   const actor = actorOf(entry);
-  const text = actor === undefined ? sentence(entry.text) : `${entry.text}.`;
+  const needsCapital = actor === undefined && !entry.text.startsWith(`${name} `);
+  const text = needsCapital ? sentence(entry.text) : `${withLocalTimes(entry.text)}.`;
   const href = linksByKind[kind]?.(name);
   const at = text.indexOf(`'${name}'`);
   return (

@@ -2,6 +2,7 @@ import type { TargetedEvent, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { live } from "../../live/cluster";
 import { links, type LogSearchFields } from "../../route/links";
+import { asTyped } from "../../text/typed-times";
 import { knownScopes } from "../../ui/scope-choice";
 
 type Fields = Required<LogSearchFields>;
@@ -13,8 +14,9 @@ interface FormProps {
 
 /** A search makes every node read its disk, so typing begins none. */
 export function SearchForm({ fields, onSubmit }: FormProps): VNode {
-  const [draft, setDraft] = useState(fields);
-  useLayoutEffect(() => setDraft(fields), [links.logs(fields)]);
+  const shown = { ...fields, since: asTyped(fields.since), until: asTyped(fields.until) };
+  const [draft, setDraft] = useState(shown);
+  useLayoutEffect(() => setDraft(shown), [links.logs(fields)]);
   const change = (part: LogSearchFields): void => setDraft((before) => ({ ...before, ...part }));
   const bind = (field: keyof Fields) => ({
     value: draft[field],
@@ -25,7 +27,10 @@ export function SearchForm({ fields, onSubmit }: FormProps): VNode {
   });
   const submit = (event: Event): void => {
     event.preventDefault();
-    onSubmit(draft);
+    // A local time is ambiguous when the clocks go back, so an untouched one keeps its exact value.
+    const timeOf = (field: "since" | "until") =>
+      (draft[field] === shown[field] ? fields : draft)[field];
+    onSubmit({ ...draft, since: timeOf("since"), until: timeOf("until") });
   };
   return (
     <form class="log-search" role="search" aria-label="Logs" onSubmit={submit}>

@@ -1,17 +1,17 @@
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import type { LogPage } from "../../contract";
 import { get, v1 } from "../../live/api";
 import { nowMs } from "../../live/clock";
 import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { links, type LogSearchFields } from "../../route/links";
-import { navigate, queryValue } from "../../route/router";
+import { navigate, queryValue, replaceAddress } from "../../route/router";
 import { messageOf } from "../../text/words";
 import { Empty, Page, Pending } from "../../ui/page";
 import { SearchForm } from "./form";
-import { questionOf } from "./query";
+import { pinned, questionOf } from "./query";
 import { Results, SearchProblem } from "./results";
 import { LogSearch, noFindings } from "./search";
 
@@ -19,7 +19,12 @@ export function LogSearchPage(): VNode {
   return (
     <Page
       title="Logs"
-      facts="The last week's output of services and jobs, also of those that have ended"
+      facts={
+        <>
+          <span>The last week's output of services and jobs, also of those that have ended</span>
+          <span>times in {Intl.DateTimeFormat().resolvedOptions().timeZone}</span>
+        </>
+      }
     >
       {may("services") || may("jobs") ? (
         <Search />
@@ -31,7 +36,7 @@ export function LogSearchPage(): VNode {
 }
 
 function Search(): VNode {
-  const fields = {
+  const typed = {
     grep: queryValue("grep"),
     name: queryValue("name"),
     scope: queryValue("scope"),
@@ -40,16 +45,22 @@ function Search(): VNode {
     context: queryValue("context"),
     ignoreCase: queryValue("ignoreCase"),
   };
+  const fields = useMemo(() => pinnedIfRight(typed), [links.logs(typed)]);
   const address = links.logs(fields);
+  // A link from a command may have a time such as `3d`.
+  useEffect(() => replaceAddress(address), [links.logs(typed)]);
   const [repeats, setRepeats] = useState(0);
   // Nodes answer without a master, but only the master knows what belongs to a scope.
-  const knowsNames = fields.scope === "" || live.services.isKnown;
+  const knowsNames = fields.scope === "" || (live.services.isKnown && live.jobs.isKnown);
   const search = useMemo(
     () => (knowsNames ? searchFor(fields) : undefined),
     [address, repeats, knowsNames],
   );
-  const submit = (next: LogSearchFields): void =>
-    links.logs(next) === address ? setRepeats(repeats + 1) : navigate(links.logs(next));
+  const submit = (draft: Required<LogSearchFields>): void => {
+    const next = links.logs(pinnedIfRight(draft));
+    if (next === address) setRepeats(repeats + 1);
+    else navigate(next);
+  };
   return (
     <>
       <SearchForm fields={fields} onSubmit={submit} />
@@ -58,6 +69,15 @@ function Search(): VNode {
       {search instanceof LogSearch && <Results search={search} fields={fields} />}
     </>
   );
+}
+
+/** A wrong time stays as it was typed, and the search explains it. */
+function pinnedIfRight(fields: Required<LogSearchFields>): Required<LogSearchFields> {
+  try {
+    return pinned(fields, nowMs.peek());
+  } catch {
+    return fields;
+  }
 }
 
 /** Returns the mistake if a field has one. */

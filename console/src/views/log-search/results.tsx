@@ -88,7 +88,7 @@ interface MatchesProps extends Pick<ResultsProps, "fields"> {
 
 function Matches({ findings: { state, matches, seen }, fields }: MatchesProps): VNode {
   const { grep, ignoreCase, context } = fields;
-  const pattern = grep === "" ? undefined : patternOf([grep], ignoreCase === "true" ? "i" : "");
+  const pattern = grep === "" ? undefined : patternOf(grep, ignoreCase === "true" ? "i" : "");
   const passages =
     Number(context) > 0
       ? passagesOf(matches)

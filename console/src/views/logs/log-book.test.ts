@@ -1,5 +1,5 @@
 import type { LogLine } from "../../contract";
-import { filterLines, linesKept, LogBook, resumedPath, splitAtWords } from "./log-book";
+import { filterLines, linesKept, LogBook, patternOf, resumedPath } from "./log-book";
 
 function line(task: string, atMs: number, text: string): LogLine {
   return { task, node: "n1", stream: "stdout", atMs, text };
@@ -44,16 +44,17 @@ it.each([
   expect(textsOf(book)).toEqual([shown]);
 });
 
-it("filters by all words in any case, by task and by stream", () => {
+it("filters by one exact text in any case, as the search does, by task and by stream", () => {
   const book = new LogBook();
   book.add([line("a", 1, "GET /cart 500"), line("b", 2, "GET /cart 500"), line("a", 3, "GET /")]);
   const count = (filter: object): number =>
-    filterLines(book.lines, { words: "", task: "", stream: "", ...filter }).length;
-  expect([{ words: "500 get" }, { task: "b" }, { stream: "stderr" }].map(count)).toEqual([2, 1, 0]);
+    filterLines(book.lines, { text: "", task: "", stream: "", ...filter }).length;
+  expect([{ text: "CART 500" }, { text: "500 get" }].map(count)).toEqual([2, 0]);
+  expect([{ task: "b" }, { stream: "stderr" }].map(count)).toEqual([1, 0]);
 });
 
-it("takes the words of a filter literally", () => {
-  expect(splitAtWords("a.b (A.B) axb", "a.b (")).toEqual(["", "a.b", " ", "(", "", "A.B", ") axb"]);
+it("takes the text of a filter literally", () => {
+  expect("(A.B) (axb)".split(patternOf("(a.b", "i"))).toEqual(["", "(A.B", ") (axb)"]);
 });
 
 it("asks for the lines since its last one after a break", () => {

@@ -1,5 +1,5 @@
 import type { LogLine } from "../../contract";
-import { matchesWords, withoutEscapes } from "../../text/words";
+import { withoutEscapes } from "../../text/words";
 
 export const linesKept = 10_000;
 const lineCharactersMax = 4000;
@@ -69,31 +69,26 @@ function timeOf({ origin }: KeptLine): number {
 }
 
 interface LogFilter {
-  readonly words: string;
+  /** An exact text in any case, as in the search of the last week. */
+  readonly text: string;
   /** '': of every task, and of both streams. */
   readonly task: string;
   readonly stream: string;
 }
 
 export function filterLines(lines: readonly KeptLine[], filter: LogFilter): KeptLine[] {
+  const wanted = filter.text.toLowerCase();
   return lines.filter(
     ({ text, origin }) =>
       (filter.task === "" || origin?.task === filter.task) &&
       (filter.stream === "" || origin?.stream === filter.stream) &&
-      (filter.words === "" || matchesWords(text, filter.words)),
+      (wanted === "" || text.toLowerCase().includes(wanted)),
   );
 }
 
-/** Splits a text so that the parts with an odd index are the words of the query. */
-export function splitAtWords(text: string, query: string): string[] {
-  const words = query.split(/\s+/).filter((word) => word !== "");
-  return words.length === 0 ? [text] : text.split(patternOf(words, "i"));
-}
-
-/** Finds and captures any of the texts, letter for letter. */
-export function patternOf(texts: readonly string[], flags: "i" | ""): RegExp {
-  const literal = texts.map((text) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
-  return new RegExp(`(${literal.join("|")})`, flags);
+/** Finds and captures the text, letter for letter. */
+export function patternOf(text: string, flags: "i" | ""): RegExp {
+  return new RegExp(`(${text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&")})`, flags);
 }
 
 /** Covers clocks that differ between nodes, and lines that were still on their way. */

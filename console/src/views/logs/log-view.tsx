@@ -9,7 +9,7 @@ import { Status } from "../../ui/badge";
 import { Filter, filterText } from "../../ui/filter";
 import { hueAt, indexOfName } from "../../ui/hue";
 import type { Standing } from "../../ui/tone";
-import { filterLines, type KeptLine, splitAtWords } from "./log-book";
+import { filterLines, type KeptLine, patternOf } from "./log-book";
 import type { Log } from "./use-log";
 import { useTail } from "./use-tail";
 
@@ -32,8 +32,8 @@ interface LogViewProps {
 
 export function LogView({ log, isMerged = false, children }: LogViewProps): VNode {
   const { items: lines, isHeld, release, scroller } = useTail(log.lines);
-  const words = filterText();
-  const filter = { words, task: queryValue("task"), stream: queryValue("stream") };
+  const wanted = filterText();
+  const filter = { text: wanted, task: queryValue("task"), stream: queryValue("stream") };
   const matching = filterLines(lines, filter);
   return (
     <>
@@ -58,7 +58,7 @@ export function LogView({ log, isMerged = false, children }: LogViewProps): VNod
         {...scroller}
       >
         {matching.slice(-linesDrawn).map((line) => (
-          <Line key={line.number} line={line} words={words} isMerged={isMerged} />
+          <Line key={line.number} line={line} wanted={wanted} isMerged={isMerged} />
         ))}
         {matching.length === 0 && <p class="pending">{whyNoLines(log)}</p>}
       </div>
@@ -68,7 +68,7 @@ export function LogView({ log, isMerged = false, children }: LogViewProps): VNod
 }
 
 function whyNoLines({ lines, state, problem }: Log): string {
-  if (lines.length > 0) return "No line matches. The filter also holds for new lines.";
+  if (lines.length > 0) return "No line has this exact text. The filter also holds for new lines.";
   if (problem !== undefined) return sentence(problem);
   return state === "complete" ? "There was no output." : "No output yet.";
 }
@@ -91,22 +91,24 @@ function footnote({ problem, sources }: Log, matching: number, all: number): str
 
 interface LineProps {
   readonly line: KeptLine;
-  readonly words: string;
+  readonly wanted: string;
   readonly isMerged: boolean;
 }
 
 /** Returns the same element while nothing changes, so that Preact skips the line. */
-function Line({ line, words, isMerged }: LineProps): VNode {
+function Line({ line, wanted, isMerged }: LineProps): VNode {
   return useMemo(() => {
     const { text, origin } = line;
     return (
       <div class={`log-line ${origin?.stream ?? ""}`}>
         {origin && <span class="log-time">{formatClock(origin.atMs)}</span>}
         {origin && isMerged && <Source task={origin.task} node={origin.node} />}
-        <span class="log-text">{marked(splitAtWords(text, words))}</span>
+        <span class="log-text">
+          {wanted === "" ? text : marked(text.split(patternOf(wanted, "i")))}
+        </span>
       </div>
     );
-  }, [line, words]);
+  }, [line, wanted]);
 }
 
 interface SourceProps {
