@@ -26,13 +26,15 @@ interface ChoiceProps {
   readonly parameter: string;
   /** Labels by value. The value '' is the default. */
   readonly options: readonly (readonly [value: string, label: string])[];
+  /** The value while the address has none. */
+  readonly usual?: string;
 }
 
-export function Choice({ label, parameter, options }: ChoiceProps): VNode {
+export function Choice({ label, parameter, options, usual = "" }: ChoiceProps): VNode {
   return (
     <select
       aria-label={label}
-      value={queryValue(parameter)}
+      value={queryValue(parameter) || usual}
       onChange={({ currentTarget }) => setQueryValue(parameter, currentTarget.value)}
     >
       {options.map(([value, text]) => (

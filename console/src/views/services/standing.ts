@@ -116,3 +116,12 @@ export function groupByVersion(wanted: string, tasks: readonly LiveTask[]): Vers
   const older = [...groups.keys()].filter((version) => version !== wanted).sort();
   return [...older, wanted].map((version) => ({ version, tasks: groups.get(version) ?? [] }));
 }
+
+/** The version that this change of the history has taken back. undefined: it was no rollback. */
+export function takenBackBy(
+  at: number,
+  history: readonly Pick<ServiceVersionView, "version" | "state">[],
+): string | undefined {
+  const [own, before] = history.slice(at);
+  return before?.state === "bad" && before.version !== own?.version ? before.version : undefined;
+}

@@ -1,7 +1,7 @@
-import type { VNode } from "preact";
+import type { TargetedPointerEvent, VNode } from "preact";
 import { counted } from "../../text/amounts";
 import { formatMoment } from "../../text/times";
-import { type Deploy, deployNear, type Period } from "./deploys";
+import { countedDeploys, type Deploy, deployNear, type Period } from "./deploys";
 import { pathOf, stretchesOf, ticksOf } from "./plot";
 import type { Series } from "./series";
 
@@ -14,7 +14,7 @@ interface ChartProps {
   readonly choose: (step: number | undefined) => void;
 }
 
-/** An unseen slider lies over the plot, so that keys, fingers and screen readers reach each value. */
+/** An unseen slider lies over the plot, so that keys and screen readers reach each value. */
 export function Chart(props: ChartProps): VNode {
   const { series, period, deploys, chosen, choose } = props;
   const { title, summary, tone, top, format, solid } = series;
@@ -24,6 +24,11 @@ export function Chart(props: ChartProps): VNode {
   const moment = formatMoment(period.fromMs + at * period.stepMs);
   const readings = readingsAt(at, series);
   const deploy = deployNear(at, period, deploys);
+  // The slider itself would be off by half the width of its knob, which is hours on a phone.
+  const point = ({ clientX, currentTarget }: TargetedPointerEvent<HTMLElement>): void => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    choose(Math.max(0, Math.min(length - 1, Math.floor(((clientX - left) / width) * length))));
+  };
   return (
     <figure class={`card chart ${tone}`}>
       <figcaption>
@@ -31,7 +36,12 @@ export function Chart(props: ChartProps): VNode {
         <span class="quiet">{summary}</span>
       </figcaption>
       <span class="chart-top">{format(top)}</span>
-      <div class="chart-plot">
+      <div
+        class="chart-plot"
+        onPointerDown={point}
+        onPointerMove={point}
+        onPointerLeave={({ pointerType }) => pointerType === "mouse" && choose(undefined)}
+      >
         <Plot {...props} />
         <input
           type="range"
@@ -42,10 +52,6 @@ export function Chart(props: ChartProps): VNode {
           max={length - 1}
           value={at}
           onInput={({ currentTarget }) => choose(currentTarget.valueAsNumber)}
-          onPointerMove={({ offsetX, currentTarget: { clientWidth } }) =>
-            choose(Math.max(0, Math.min(length - 1, Math.floor((offsetX / clientWidth) * length))))
-          }
-          onMouseLeave={() => choose(undefined)}
           onBlur={() => choose(undefined)}
         />
       </div>
@@ -56,7 +62,7 @@ export function Chart(props: ChartProps): VNode {
           <span class={`key-${kind}`}>{text}</span>
         ))}
         {deploys.length > 0 && (
-          <span class="quiet key-deploy">{deploy ?? counted(deploys.length, "deploy")}</span>
+          <span class="quiet key-deploy">{deploy ?? countedDeploys(deploys)}</span>
         )}
       </p>
     </figure>
@@ -80,7 +86,7 @@ function Plot({ series, period, deploys, chosen }: ChartProps): VNode {
   const gaps = stretchesOf(solid.values).filter(
     ({ isGap, from }) => isGap && from < length - 1 && absence === "nothing measured",
   );
-  const marked = deploys.length > 0 ? ` and ${counted(deploys.length, "deploy")}` : "";
+  const marked = deploys.length > 0 ? ` and ${countedDeploys(deploys)}` : "";
   const marks = deploys.map(({ atMs }) => (atMs - period.fromMs) / period.stepMs);
   return (
     <svg

@@ -1,10 +1,17 @@
-import { type Deploy, deployNear, deploysIn } from "./deploys";
+import { countedDeploys, type Deploy, deployNear, deploysIn } from "./deploys";
 
 const minute = (minutes: number): number => new Date(2026, 0, 5, 0, minutes).getTime();
 const day = { fromMs: minute(0), toMs: minute(1440), stepMs: 300_000 };
 
 function deploy(minutes: number, ...changed: string[]): Deploy {
-  return { atMs: minute(minutes), version: `v${minutes}`, changed, by: "ann" };
+  return {
+    atMs: minute(minutes),
+    version: `v${minutes}`,
+    changed,
+    by: "ann",
+    state: "replaced",
+    kind: "deploy",
+  };
 }
 
 it("marks the new versions of the period, and no change of the number of instances", () => {
@@ -25,4 +32,10 @@ it("reaches each of several deploys that are close together", () => {
     undefined,
     "deploy v600 at 10:00 by ann",
   ]);
+});
+
+it("calls a rollback a rollback", () => {
+  const marks = deploysIn(day, [deploy(600), { ...deploy(20), state: "bad" }, deploy(10)]);
+  expect(countedDeploys(marks)).toBe("2 deploys and 1 rollback");
+  expect(deployNear(120, day, marks)).toBe("rollback to v600 at 10:00 by ann");
 });

@@ -25,3 +25,12 @@ it("marks each midnight of a week", () => {
       .join(),
   ).toBe("Mon,Tue,Wed,Thu,Fri,Sat,Sun");
 });
+
+it("marks each quarter of an hour", () => {
+  const at = (hour: number) => new Date(2026, 0, 5, hour, 10).getTime();
+  expect(
+    ticksOf(at(0), at(1))
+      .map(({ label }) => label)
+      .join(),
+  ).toBe("00:15,00:30,00:45,01:00");
+});

@@ -49,14 +49,16 @@ export function topOf(highest: number, lowestTop: number, base: 2 | 10 = 10): nu
 const weekdays = new Intl.DateTimeFormat("en-GB", { weekday: "short" });
 const quarterMs = 900_000;
 
-/** Midnights in a week and every sixth hour in a day, in the reader's time zone. */
+/** Midnights in a week, every sixth hour in a day and quarters in an hour, in the reader's time zone. */
 export function ticksOf(fromMs: number, toMs: number): { share: number; label: string }[] {
-  const hours = toMs - fromMs > 86_400_000 ? 24 : 6;
+  const hours = (toMs - fromMs) / 3_600_000;
+  const everyMinutes = hours > 24 ? 1440 : Math.min(360, 15 * hours);
   const ticks = [];
   for (let atMs = Math.ceil(fromMs / quarterMs) * quarterMs; atMs < toMs; atMs += quarterMs) {
     const time = new Date(atMs);
-    if (time.getMinutes() !== 0 || time.getHours() % hours !== 0) continue;
-    const label = time.getHours() === 0 ? weekdays.format(time) : time.toTimeString().slice(0, 5);
+    const minutes = 60 * time.getHours() + time.getMinutes();
+    if (minutes % everyMinutes !== 0) continue;
+    const label = minutes === 0 ? weekdays.format(time) : time.toTimeString().slice(0, 5);
     ticks.push({ share: (atMs - fromMs) / (toMs - fromMs), label });
   }
   return ticks;

@@ -26,6 +26,17 @@ export interface Series {
 /** A few seconds of requests give no rate, because nodes count them only now and then. */
 const shortestStepMs = 60_000;
 
+export function lastHourOf(view: UsageView): UsageView {
+  const fromMs = view.toMs - 3_600_000;
+  const isInside = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs;
+  return {
+    ...view,
+    fromMs,
+    points: view.points.filter(isInside),
+    requests: view.requests?.filter(isInside),
+  };
+}
+
 export function resourceSeries(view: UsageView): Series[] {
   if (view.points.length === 0) return [];
   const steps = stepsOf(view, view.points);

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { UsageView } from "../../contract";
+import type { ServiceVersionView, UsageView } from "../../contract";
 import { v1 } from "../../live/api";
 import { minute, nowMs } from "../../live/clock";
 import { useAnswer } from "../../live/use-answer";
@@ -9,29 +9,37 @@ import { Choice } from "../../ui/filter";
 import { Empty, Pending, Section } from "../../ui/page";
 import { Chart } from "./chart";
 import { type Deploy, deploysIn } from "./deploys";
-import { requestSeries, resourceSeries } from "./series";
+import { lastHourOf, requestSeries, resourceSeries } from "./series";
 
 const ranges = [
-  ["", "Last week"],
+  ["week", "Last week"],
   ["day", "Last day"],
+  ["hour", "Last hour"],
 ] as const;
 
 interface UsageProps {
   readonly of: "nodes" | "services";
   readonly name: string;
-  readonly history?: readonly Deploy[];
+  readonly history?: readonly ServiceVersionView[];
+  /** The period until the reader chooses one. */
+  readonly usual?: (typeof ranges)[number][0];
 }
 
-export function UsageCharts({ of, name, history = [] }: UsageProps): VNode {
-  const range = queryValue("range") === "day" ? "day" : "week";
-  const { value, problem } = useAnswer<UsageView>(v1`/${of}/${name}/usage?range=${range}`, [
-    minute.value,
-  ]);
+export function UsageCharts({ of, name, history = [], usual = "week" }: UsageProps): VNode {
+  const range = ranges.find(([one]) => one === queryValue("range"))?.[0] ?? usual;
+  // The nodes keep no finer steps than those of a day.
+  const path = v1`/${of}/${name}/usage?range=${range === "hour" ? "day" : range}`;
+  const { value, problem } = useAnswer<UsageView>(path, [minute.value]);
+  const view = useMemo(
+    () => (value && range === "hour" ? lastHourOf(value) : value),
+    [value, range],
+  );
+  const choice = <Choice label="Time shown" parameter="range" options={ranges} usual={usual} />;
   return (
-    <Section title="Usage" aside={<Choice label="Time shown" parameter="range" options={ranges} />}>
-      {(!value || problem !== undefined) && <Pending problem={problem} />}
-      {value && <Charts view={value} deploys={deploysIn(value, history)} />}
-      {value && <SilentNodes nodes={value.silent} />}
+    <Section title="Usage" aside={choice}>
+      {(!view || problem !== undefined) && <Pending problem={problem} />}
+      {view && <Charts key={range} view={view} deploys={deploysIn(view, history)} />}
+      {view && <SilentNodes nodes={view.silent} />}
     </Section>
   );
 }
