@@ -2,13 +2,14 @@ import type { VNode } from "preact";
 import { consolePaths } from "../contract";
 import { cluster, streamProblem } from "../live/cluster";
 import { session, signOut } from "../live/session";
-import { areas, links } from "../route/links";
+import { areas, links, scopedAreas } from "../route/links";
 import { currentPath } from "../route/router";
 import { formatClock } from "../text/times";
 import { messageOf } from "../text/words";
 import { Status } from "../ui/badge";
 import { Icon } from "../ui/icon";
 import { notify } from "../ui/notices";
+import { chosenScope } from "../ui/scope-choice";
 import { chooseTheme, theme, themes } from "../ui/theme";
 import { Search } from "../views/search/search";
 
@@ -21,7 +22,10 @@ export function Header(): VNode {
       </a>
       <nav aria-label="Views">
         {areas.map(({ label, href }) => (
-          <a href={href} aria-current={isInside(href) ? "page" : undefined}>
+          <a
+            href={scopedAreas.includes(href) ? links.scoped(href, chosenScope()) : href}
+            aria-current={isInside(href) ? "page" : undefined}
+          >
             {label}
           </a>
         ))}

@@ -7,13 +7,14 @@ function pathTo(...segments: readonly string[]): string {
 
 export type ServiceTab = "logs" | "history" | "change";
 
-/** A search in the logs as the reader typed it. `name` is a service or a job. */
+/** A search in the logs. `name` is a service or a job. */
 export type LogSearchFields = Partial<
   Readonly<Record<"grep" | "name" | "scope" | "since" | "until" | "context" | "ignoreCase", string>>
 >;
 
 export const links = {
   overview: pathTo(),
+  problems: pathTo("problems"),
   nodes: pathTo("nodes"),
   services: pathTo("services"),
   domains: pathTo("domains"),
@@ -26,7 +27,9 @@ export const links = {
     const query = new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""));
     return query.size > 0 ? `${pathTo("logs")}?${query.toString()}` : pathTo("logs");
   },
-  scope: (name: string): string => `${pathTo("services")}?scope=${encodeURIComponent(name)}`,
+  /** A list, limited to one scope. */
+  scoped: (list: string, scope: string): string =>
+    scope === "" ? list : `${list}?scope=${encodeURIComponent(scope)}`,
   node: (name: string): string => pathTo("nodes", name),
   service: (name: string, tab?: ServiceTab): string =>
     tab ? pathTo("services", name, tab) : pathTo("services", name),
@@ -62,3 +65,12 @@ export const areas = [
   { label: "Logs", href: links.logs() },
   { label: "Activity", href: links.activity },
 ] as const;
+
+/** The views that can show one scope, which the reader keeps on the way from one to another. */
+export const scopedAreas: readonly string[] = [
+  links.services,
+  links.domains,
+  links.jobs,
+  links.volumes,
+  links.logs(),
+];

@@ -1,4 +1,4 @@
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { Empty, type Link, Page, Pending } from "./page";
 
 interface AbsentProps {
@@ -8,12 +8,15 @@ interface AbsentProps {
   readonly list: Link;
   /** false: the list has not arrived yet. */
   readonly isKnown: boolean;
+  /** Its problems, which may say where it went. */
+  readonly children?: ComponentChildren;
 }
 
 /** The page of something that a link names, but the cluster does not have. */
-export function Absent({ kind, name, list, isKnown }: AbsentProps): VNode {
+export function Absent({ kind, name, list, isKnown, children }: AbsentProps): VNode {
   return (
     <Page title={name} trail={[list]}>
+      {children}
       {isKnown ? (
         <Empty title={`There is no ${kind} '${name}'`}>
           <p>

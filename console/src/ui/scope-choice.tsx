@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { live } from "../live/cluster";
+import { links } from "../route/links";
 import { queryValue } from "../route/router";
 import { Choice } from "./filter";
 
@@ -24,4 +25,19 @@ export function ScopeChoice(): VNode | null {
   if (scopes.length === 0) return null;
   const options = scopes.map((one) => [one, one] as const);
   return <Choice label="Scope" parameter="scope" options={[["", "All scopes"], ...options]} />;
+}
+
+interface ScopeFactProps {
+  readonly scope: string | undefined;
+  readonly list: string;
+}
+
+/** Under a thing's title: its scope, as a link to the list of its like there. */
+export function ScopeFact({ scope, list }: ScopeFactProps): VNode | null {
+  if (scope === undefined) return null;
+  return (
+    <span>
+      scope <a href={links.scoped(list, scope)}>{scope}</a>
+    </span>
+  );
 }

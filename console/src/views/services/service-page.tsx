@@ -74,7 +74,7 @@ function Facts({ service }: { readonly service: ServiceView }): VNode {
       </span>
       {scope !== undefined && (
         <span>
-          scope <a href={links.scope(scope)}>{scope}</a>
+          scope <a href={links.scoped(links.services, scope)}>{scope}</a>
         </span>
       )}
       {[...new Set(volumes.map(({ volume }) => volume))].map((volume) => (
