@@ -10,6 +10,7 @@ import { LogSearchPage } from "../views/log-search/log-search-page";
 import { NodePage } from "../views/nodes/node-page";
 import { NodesPage } from "../views/nodes/nodes-page";
 import { OverviewPage } from "../views/overview/overview-page";
+import { ProblemsPage } from "../views/problems/problems-page";
 import { RolesPage } from "../views/roles/roles-page";
 import { ServicePage } from "../views/services/service-page";
 import { ServicesPage } from "../views/services/services-page";
@@ -28,6 +29,7 @@ const areas = new Map<string | undefined, Area>([
     "services",
     ([name, tab]) => (name ? <ServicePage key={name} name={name} tab={tab} /> : <ServicesPage />),
   ],
+  ["problems", () => <ProblemsPage />],
   ["domains", () => <DomainsPage />],
   ["tasks", ([id, tab]) => (id ? <TaskPage key={id} id={id} tab={tab} /> : undefined)],
   [

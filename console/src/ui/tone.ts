@@ -1,5 +1,3 @@
-import type { StandingProblem } from "../contract";
-
 /** The meaning of a colour: well, under way, needs a look, broken, or nothing in particular. */
 export type Tone = "good" | "busy" | "warn" | "bad" | "idle";
 
@@ -7,13 +5,6 @@ export type Tone = "good" | "busy" | "warn" | "bad" | "idle";
 export interface Standing {
   readonly tone: Tone;
   readonly label: string;
-}
-
-export function problemStanding({ severity, cause }: StandingProblem): Standing {
-  return {
-    tone: severity === "error" ? "bad" : "warn",
-    label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
-  };
 }
 
 const urgency: readonly Tone[] = ["bad", "warn", "busy", "good", "idle"];

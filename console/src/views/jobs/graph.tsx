@@ -5,10 +5,10 @@ import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { Status } from "../../ui/badge";
 import { Section } from "../../ui/page";
-import { Elapsed } from "../../ui/time";
 import { arrange, type Point, stepSize } from "./arrange";
 import { connectedSteps, roundOf, type Step } from "./flow";
 import { Retry } from "./job-actions";
+import { RunTime } from "./job-parts";
 import { canRetry, knownRuns, runStandings } from "./standing";
 
 const phone = matchMedia("(max-width: 720px)");
@@ -87,7 +87,7 @@ function StepBox({ step: { name, after }, at, run, job }: StepBoxProps): VNode {
       {after.length > 0 && <span class="unseen">after {after.join(" and ")}</span>}
       <span class="step-state">
         <Status {...standing} />
-        <span class="quiet">{run && <Elapsed {...run} />}</span>
+        <span class="quiet">{run && <RunTime run={run} />}</span>
       </span>
     </a>
   );

@@ -1,25 +1,39 @@
 import type { VNode } from "preact";
 import type { BackfillView, LiveJob, RunResult, RunView } from "../../contract";
 import { post, v1 } from "../../live/api";
+import { nowMs } from "../../live/clock";
+import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { navigate } from "../../route/router";
 import { counted } from "../../text/amounts";
+import { readTime } from "../../text/typed-times";
 import { Action, fieldText } from "../../ui/action";
+import { runsByHand, volumeOfJob } from "./standing";
 
-interface RunNowProps {
-  readonly job: string;
-  readonly label?: string;
-}
-
-export function RunNow({ job, label = "Run now" }: RunNowProps): VNode {
+export function RunNow({ job }: { readonly job: LiveJob }): VNode | null {
+  const { name } = job.spec;
+  const volume = volumeOfJob(job);
   const start = async (): Promise<string> => {
-    const run = await post<RunView>(v1`/jobs/${job}/runs`);
-    navigate(links.run(job, run.id));
-    return `a run of ${job} has begun`;
+    const run = await post<RunView>(v1`/jobs/${name}/runs`);
+    navigate(links.run(name, run.id));
+    return volume === undefined ? `a run of ${name} has begun` : `a backup of ${volume} has begun`;
   };
-  return (
-    <Action needs="startRun" label={label} question={`Run ${job} now?`} perform={start}>
+  if (!runsByHand(job)) return null;
+  return volume === undefined ? (
+    <Action needs="startRun" label="Run now" question={`Run ${name} now?`} perform={start}>
       <p>This run comes in addition to any schedule. Jobs that follow it run when it succeeds.</p>
+    </Action>
+  ) : (
+    <Action
+      needs="startRun"
+      label="Back up now"
+      question={`Back up ${volume} now?`}
+      perform={start}
+    >
+      <p>
+        Covey stores a snapshot of the volume in its repository, and reads it back. The backup comes
+        in addition to the schedule, and may take the place of the oldest.
+      </p>
     </Action>
   );
 }
@@ -42,7 +56,7 @@ export function PauseOrResume({ job: { spec, paused } }: { readonly job: LiveJob
 
 export function Backfill({ job }: { readonly job: string }): VNode {
   const backfill = async (fields: FormData): Promise<string> => {
-    const timeIn = (name: string): string => new Date(fieldText(fields, name)).toISOString();
+    const timeIn = (name: string): string => readTime(name, fieldText(fields, name), nowMs.peek());
     const range = { from: timeIn("from"), to: timeIn("to") };
     const { runs } = await post<BackfillView>(v1`/jobs/${job}/backfill`, range);
     return runs.length > 0
@@ -72,11 +86,14 @@ interface RunProps {
   readonly run: RunResult;
 }
 
-export function Retry({ job, run, label }: RunProps & { readonly label: string }): VNode {
+/** A volume's restore has no button, because only the volume can begin another. */
+export function Retry({ job, run, label }: RunProps & { readonly label: string }): VNode | null {
   const retry = async (): Promise<string> => {
     await post(v1`/jobs/${job}/runs/${run.id}/retry`);
-    return `job ${job} is tried again, and later steps follow when it succeeds`;
+    return `the run of ${job} is tried again`;
   };
+  const known = live.jobs.get(job);
+  if (!known || !runsByHand(known)) return null;
   return <Action needs="retryRun" label={label} isPrimary perform={retry} />;
 }
 

@@ -13,34 +13,36 @@ import { sentence } from "../../text/words";
 import { Absent } from "../../ui/absent";
 import { Status } from "../../ui/badge";
 import { Callout, Empty, Page, Pending, Section } from "../../ui/page";
+import { ScopeFact } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
-import { Elapsed } from "../../ui/time";
+import { type Addition, Problems } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
+import { standingsOf } from "../problems/standing";
 import { editsForFailure, editsForRefusals } from "../why/advice";
 import { LastLines } from "../why/failures";
 import { Refusals } from "../why/refusals";
 import { StepGraph } from "./graph";
 import { Backfill, PauseOrResume, Retry, RunNow } from "./job-actions";
-import { Dots, Lateness, NextTime } from "./job-parts";
-import {
-  canRetry,
-  jobStanding,
-  runsByHand,
-  runStandings,
-  triggerOf,
-  volumeOfJob,
-} from "./standing";
+import { Dots, Lateness, NextTime, RunTime } from "./job-parts";
+import { canRetry, jobStanding, runStandings, triggerOf, volumeOfJob } from "./standing";
 
 export const jobList = { label: "Jobs", href: links.jobs };
 
 export function JobPage({ name }: { readonly name: string }): VNode {
   const job = live.jobs.get(name);
-  if (!job) return <Absent kind="job" name={name} list={jobList} isKnown={live.jobs.isKnown} />;
-  const { image, cpus, memMiB, schedule } = job.spec;
+  const problems = problemsOf("job", name);
+  if (!job)
+    return (
+      <Absent kind="job" name={name} list={jobList} isKnown={live.jobs.isKnown}>
+        <Problems problems={problems} />
+      </Absent>
+    );
+  const { image, cpus, memMiB, schedule, scope } = job.spec;
   return (
     <Page
       title={name}
       trail={[jobList]}
-      standing={jobStanding(job, nowMs.value)}
+      standing={standingsOf(jobStanding(job, nowMs.value), problems)[0]}
       facts={
         <>
           <span class="mono">{image}</span>
@@ -48,13 +50,14 @@ export function JobPage({ name }: { readonly name: string }): VNode {
           <span>
             {formatCpus(cpus)} and {formatSize(memMiB)}
           </span>
+          <ScopeFact scope={scope} list={links.jobs} />
         </>
       }
       actions={
         <>
           {schedule !== undefined && <Backfill job={name} />}
           <PauseOrResume job={job} />
-          {runsByHand(job) && <RunNow job={name} />}
+          <RunNow job={job} />
         </>
       }
     >
@@ -72,7 +75,7 @@ function JobBody({ job }: { readonly job: LiveJob }): VNode {
     editsForRefusals(refusals) ?? editsForFailure(last?.reason, spec.memMiB, spec.memLimitMiB);
   return (
     <>
-      <Verdict job={job} summary={why?.brief ?? why?.summary} />
+      <Verdicts job={job} summary={why?.brief ?? why?.summary} />
       <Refusals refusals={refusals} />
       <StepGraph job={spec.name} run={last} />
       <Runs job={job} />
@@ -98,17 +101,29 @@ interface VerdictProps {
 }
 
 /** A job that is well needs no words. */
-function Verdict({ job, summary }: VerdictProps): VNode | null {
+function Verdicts({ job, summary }: VerdictProps): VNode {
   const { tone } = jobStanding(job, nowMs.value);
   const { last, paused, spec } = job;
-  if (summary === undefined || (!paused && (tone === "good" || tone === "idle"))) return null;
+  const problems = problemsOf("job", spec.name);
+  const ofRuns = problems.find(({ cause }) => cause === "failed" || cause === "stuck");
   const failed = last && canRetry(last) ? last : undefined;
   const task = failed?.attempts.findLast(({ state }) => state !== "TASK_FINISHED")?.task;
-  const retry = failed && <Retry job={spec.name} run={failed} label="Retry" />;
+  const evidence = {
+    actions: failed && <Retry job={spec.name} run={failed} label="Retry" />,
+    details: task !== undefined && <LastLines task={task} />,
+    isBrief: ofRuns?.cause === "failed",
+  };
+  const { actions, details }: Addition = ofRuns ? {} : evidence;
+  const needsWords = paused || (!ofRuns && tone !== "good" && tone !== "idle");
   return (
-    <Callout tone={tone} title={sentence(summary)} actions={retry}>
-      {task !== undefined && <LastLines task={task} />}
-    </Callout>
+    <>
+      <Problems problems={problems} add={(one) => (one === ofRuns ? evidence : undefined)} />
+      {summary !== undefined && needsWords && (
+        <Callout tone={tone} title={sentence(summary)} actions={actions}>
+          {details}
+        </Callout>
+      )}
+    </>
   );
 }
 
@@ -134,7 +149,7 @@ const runColumns: readonly Column<RunView>[] = [
   { title: "State", cell: ({ state }) => <Status {...runStandings[state]} /> },
   { title: "Cause", cell: ({ cause }) => cause },
   { title: "Start", cell: (run) => <Lateness run={run} /> },
-  { title: "Took", cell: (run) => <Elapsed {...run} /> },
+  { title: "Took", cell: (run) => <RunTime run={run} /> },
   { title: "Why", kind: "prose", cell: ({ message }) => message !== "" && sentence(message) },
 ];
 

@@ -1,5 +1,11 @@
 import type { VNode } from "preact";
-import { formatDuration, type LiveJob, type RunResult } from "../../contract";
+import {
+  formatDuration,
+  type LiveJob,
+  type RunResult,
+  runTimeMs,
+  type RunView,
+} from "../../contract";
 import { nowMs } from "../../live/clock";
 import { groupBy } from "../../live/collections";
 import { links } from "../../route/links";
@@ -59,6 +65,12 @@ export function NextTime({ job, atMs }: NextTimeProps): VNode {
       )}
     </>
   );
+}
+
+/** For how long the run's containers have been running, without the waits between attempts. */
+export function RunTime({ run }: { readonly run: RunResult | RunView }): VNode {
+  const ms = "attempts" in run ? runTimeMs(run, run.endedMs ?? nowMs.value) : run.ranMs;
+  return <>{ms === undefined ? "–" : formatDuration(ms)}</>;
 }
 
 export function Lateness({ run }: { readonly run: RunResult | undefined }): VNode {

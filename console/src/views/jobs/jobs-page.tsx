@@ -5,15 +5,16 @@ import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { links } from "../../route/links";
 import { matchesWords } from "../../text/words";
-import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
 import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
+import { State } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
 import { PauseOrResume, RunNow } from "./job-actions";
 import { Dots, Lateness, NextTime } from "./job-parts";
-import { jobStanding, runsByHand, triggerOf } from "./standing";
+import { jobStanding, triggerOf } from "./standing";
 
 const columns: readonly Column<LiveJob>[] = [
   {
@@ -25,7 +26,12 @@ const columns: readonly Column<LiveJob>[] = [
       </>
     ),
   },
-  { title: "State", cell: (job) => <Status {...jobStanding(job, nowMs.value)} /> },
+  {
+    title: "State",
+    cell: (job) => (
+      <State own={jobStanding(job, nowMs.value)} problems={problemsOf("job", job.spec.name)} />
+    ),
+  },
   { title: "Last results", cell: (job) => <Dots job={job} /> },
   {
     title: "Last success",
@@ -43,18 +49,19 @@ const columns: readonly Column<LiveJob>[] = [
     kind: "actions",
     cell: (job) => (
       <>
-        <PauseOrResume job={job} /> {runsByHand(job) && <RunNow job={job.spec.name} />}
+        <PauseOrResume job={job} /> <RunNow job={job} />
       </>
     ),
   },
 ];
 
 export function JobsPage(): VNode {
+  const isWell = ({ spec }: LiveJob) => problemsOf("job", spec.name).length === 0;
   // A job that runs keeps its place, or its buttons would move away under the pointer.
   const jobs = live.jobs.list.value
     .filter(({ spec }) => isInChosenScope(spec))
     .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
-    .sort((a, b) => Number(a.problem === undefined) - Number(b.problem === undefined));
+    .sort((a, b) => Number(isWell(a)) - Number(isWell(b)));
   return (
     <ListPage
       title="Jobs"

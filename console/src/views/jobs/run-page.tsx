@@ -17,7 +17,8 @@ import { NodeLink } from "../tasks/task-links";
 import { StepGraph } from "./graph";
 import { Retry, Stop } from "./job-actions";
 import { jobList } from "./job-page";
-import { canRetry, isOpen, runStandings } from "./standing";
+import { RunTime } from "./job-parts";
+import { canRetry, isOpen, runStandings, volumeOfJob } from "./standing";
 
 const causes: Readonly<Record<RunView["cause"], string>> = {
   schedule: "by its schedule",
@@ -37,6 +38,7 @@ export function RunPage({ name, id }: RunPageProps): VNode {
   const answer = useAnswer<RunView>(v1`/jobs/${name}/runs/${id}`, [job]);
   // The stream has the newest run, and has it sooner.
   const run = job?.last?.id === id ? job.last : answer.value;
+  const volume = job && volumeOfJob(job);
   const trail = [jobList, { label: name, href: links.job(name) }];
   if (!run)
     return (
@@ -53,9 +55,14 @@ export function RunPage({ name, id }: RunPageProps): VNode {
         <>
           <span class="mono">{id}</span>
           <span>{causes[run.cause]}</span>
+          {volume !== undefined && (
+            <span>
+              for volume <a href={links.volume(volume)}>{volume}</a>
+            </span>
+          )}
           {run.startedMs !== undefined && (
             <span>
-              ran for <Elapsed {...run} />
+              ran for <RunTime run={run} />
             </span>
           )}
         </>

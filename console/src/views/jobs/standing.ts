@@ -1,6 +1,7 @@
 import type { LiveJob, RunResult, RunState } from "../../contract";
 import { formatDuration, formatRelative } from "../../contract";
 import type { Standing } from "../../ui/tone";
+import type { Summed } from "../problems/standing";
 
 export const runStandings: Readonly<Record<RunState, Standing>> = {
   waiting: { tone: "busy", label: "Waiting" },
@@ -31,22 +32,22 @@ function overdueMs({ last }: LiveJob, nowMs: number): number | undefined {
   return waitedMs !== undefined && waitedMs > lateAfterMs ? waitedMs : undefined;
 }
 
-export function jobStanding(job: LiveJob, nowMs: number): Standing {
-  const { problem, paused, open, last, failures } = job;
+export function jobStanding(job: LiveJob, nowMs: number): Summed {
+  return { ...stateOf(job, nowMs), summary: jobSummary(job, nowMs) };
+}
+
+function stateOf(job: LiveJob, nowMs: number): Standing {
+  const { paused, open, last } = job;
   if (last?.state === "running") return runStandings.running;
-  if (problem !== undefined)
-    return { tone: "bad", label: failures > 0 && open === 0 ? "Failed" : "Stuck" };
   if (overdueMs(job, nowMs) !== undefined) return { tone: "warn", label: "Late" };
   if (open > 0) return runStandings.waiting;
   if (paused) return { tone: "idle", label: "Paused" };
   return last ? runStandings[last.state] : { tone: "idle", label: "Never ran" };
 }
 
-/** One sentence. */
-export function jobSummary(job: LiveJob, nowMs: number): string {
-  const { problem, last } = job;
+function jobSummary(job: LiveJob, nowMs: number): string {
+  const { last } = job;
   const waitedMs = overdueMs(job, nowMs);
-  if (problem !== undefined) return job.brief ?? problem;
   if (waitedMs !== undefined) return `its run has waited for ${formatDuration(waitedMs)}`;
   if (!last) return "it has not run yet";
   const note = last.message === "" ? "" : `: ${last.message}`;
@@ -79,7 +80,9 @@ export function runsByHand(job: LiveJob): boolean {
 }
 
 /** `0 2 * * * (Europe/Berlin)`, `after ingest` */
-export function triggerOf({ spec: { schedule, timeZone = "UTC", after = [] } }: LiveJob): string {
+export function triggerOf(job: LiveJob): string {
+  const { schedule, timeZone = "UTC", after = [] } = job.spec;
   if (schedule !== undefined) return `${schedule} (${timeZone})`;
+  if (!runsByHand(job)) return "started by its volume";
   return after.length > 0 ? `after ${after.join(", ")}` : "on request";
 }

@@ -9,6 +9,8 @@ import { compareNames } from "../../text/words";
 import { Status } from "../../ui/badge";
 import { Choice } from "../../ui/filter";
 import { Section } from "../../ui/page";
+import { problemsOf } from "../problems/problems-of";
+import { standingsOf } from "../problems/standing";
 import { ownerLink, ownerName } from "../tasks/standing";
 import { colourOfOwner, formatMeasure, litOwner, measure, occupancyOfNode } from "./map-state";
 import { NodeBox } from "./node-box";
@@ -44,19 +46,19 @@ export function MeasureChoice(): VNode {
 }
 
 function NodeCard({ node }: { readonly node: NodeView }): VNode {
-  const standing = nodeStanding(node);
+  const [{ tone, label }] = standingsOf(nodeStanding(node), problemsOf("node", node.name));
   const { free } = occupancyOfNode(node, measure.value);
   return (
     <li class="card node-card">
       <div class="node-line">
         <a href={links.node(node.name)}>{node.name}</a>
         {node.master && <span class="tag">master</span>}
-        {standing.tone !== "good" && <Status {...standing} />}
+        {tone !== "good" && <Status tone={tone} label={label} />}
       </div>
       <NodeBox node={node} />
       <div class="node-line quiet">
-        <span>{node.tasks === undefined ? "Not reported" : counted(node.tasks, "task")}</span>
-        {node.total && <span>{formatMeasure(free, measure.value)} free</span>}
+        <span>{node.attached ? counted(node.tasks ?? 0, "task") : "Does not report"}</span>
+        {node.attached && <span>{formatMeasure(free, measure.value)} free</span>}
       </div>
     </li>
   );

@@ -26,8 +26,11 @@ export function Drain({ node }: { readonly node: NodeView }): VNode | null {
   return (
     <Action needs="drain" label="Drain" question={`Drain ${name}?`} perform={begin}>
       <p>
-        The node has {counted(tasks, "task")}, and gets no new ones. Instances of services move to
-        other nodes. Volumes stay, and their services wait for the node.
+        {node.attached
+          ? `The node has ${counted(tasks, "task")}, and gets no new ones.`
+          : "The node does not report. It gets no new tasks when it is back."}{" "}
+        Instances of services move to other nodes. Volumes stay, and their services wait for the
+        node.
       </p>
       <label>
         Stop the tasks that are left after

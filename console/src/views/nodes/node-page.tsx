@@ -10,6 +10,9 @@ import { Callout, Empty, Page, Section } from "../../ui/page";
 import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
 import { RecentActivity } from "../activity/entries";
+import { Problems } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
+import { addsTo, standingsOf } from "../problems/standing";
 import { ownerLink, ownerName, taskStanding, urgentFirst } from "../tasks/standing";
 import { TerminalLink } from "../tasks/task-links";
 import { UsageCharts } from "../usage/usage";
@@ -46,32 +49,44 @@ const columns: readonly Column<LiveTask>[] = [
 
 export function NodePage({ name }: { readonly name: string }): VNode {
   const node = live.nodes.get(name);
-  if (!node) return <Absent kind="node" name={name} list={list} isKnown={live.nodes.isKnown} />;
-  const standing = nodeStanding(node);
+  const problems = problemsOf("node", name);
+  if (!node)
+    return (
+      <Absent kind="node" name={name} list={list} isKnown={live.nodes.isKnown}>
+        <Problems problems={problems} />
+      </Absent>
+    );
+  const own = nodeStanding(node);
   const tasks = urgentFirst(tasksByNode.value.get(name) ?? []);
   return (
     <Page
       title={name}
       trail={[list]}
-      standing={standing}
+      standing={standingsOf(own, problems)[0]}
       facts={<Facts node={node} />}
       actions={<Drain node={node} />}
     >
-      {standing.tone !== "good" && (
-        <Callout tone={standing.tone} title={sentence(standing.summary)} />
+      <Problems problems={problems} />
+      {own.tone !== "good" && addsTo(own, problems) && (
+        <Callout tone={own.tone} title={sentence(own.summary)} />
       )}
-      {node.total && <Room node={node} />}
+      {node.attached && node.total && <Room node={node} />}
       <UsageCharts of="nodes" name={name} />
       <Section title="Tasks">
         {tasks.length > 0 ? (
           <Table label="Tasks" columns={columns} rows={tasks} keyOf={({ id }) => id} />
         ) : (
-          <Empty title={node.tasks ? "Your rights show none of its tasks" : "No task runs here"} />
+          <Empty title={whyNoTasks(node)} />
         )}
       </Section>
       <RecentActivity about={{ kind: "node", name }} />
     </Page>
   );
+}
+
+function whyNoTasks({ attached, tasks }: NodeView): string {
+  if (!attached) return "The node does not report, so nobody knows what runs there";
+  return tasks ? "Your rights show none of its tasks" : "No task runs here";
 }
 
 function Facts({ node }: { readonly node: NodeView }): VNode {

@@ -1,13 +1,8 @@
 import type { NodeView } from "../../contract";
 import { counted } from "../../text/amounts";
-import type { Standing } from "../../ui/tone";
+import type { Summed } from "../problems/standing";
 
-interface NodeStanding extends Standing {
-  /** One sentence. */
-  readonly summary: string;
-}
-
-export function nodeStanding(node: NodeView): NodeStanding {
+export function nodeStanding(node: NodeView): Summed {
   const absence = absenceOf(node);
   if (absence) return absence;
   if (node.unhealthy !== undefined)
@@ -18,7 +13,7 @@ export function nodeStanding(node: NodeView): NodeStanding {
   return { tone: "good", label: "Ready", summary: "it takes tasks" };
 }
 
-function absenceOf({ gone, status, attached }: NodeView): NodeStanding | undefined {
+function absenceOf({ gone, status, attached }: NodeView): Summed | undefined {
   if (gone) return { tone: "idle", label: "Gone", summary: "an operator has declared it gone" };
   if (status === "left") return { tone: "idle", label: "Left", summary: "it has left the cluster" };
   if (status === "dead" || (status === "unknown" && !attached))
@@ -30,7 +25,7 @@ function absenceOf({ gone, status, attached }: NodeView): NodeStanding | undefin
     : { tone: "warn", label: "Joining", summary: "its agent has not reported to the master yet" };
 }
 
-function drainOf(tasks: number): NodeStanding {
+function drainOf(tasks: number): Summed {
   return tasks > 0
     ? { tone: "busy", label: "Draining", summary: `it still has ${counted(tasks, "task")}` }
     : { tone: "warn", label: "Drained", summary: "it takes no tasks until you end the drain" };

@@ -1,16 +1,15 @@
 import type { LiveJob, NodeView, ServiceView, StandingProblem, VolumeView } from "../../contract";
 import { links } from "../../route/links";
-import { compareTones, problemStanding, type Standing } from "../../ui/tone";
-import { jobStanding, jobSummary } from "../jobs/standing";
+import { jobStanding } from "../jobs/standing";
 import { nodeStanding } from "../nodes/standing";
-import { serviceStanding, serviceSummary } from "../services/standing";
+import { byUrgency, pageOfProblem, problemStanding, type Summed } from "../problems/standing";
+import { serviceStanding } from "../services/standing";
 import { volumeStanding } from "../volumes/standing";
 
 /** Something that is broken, waits for a person, or is under way. */
-export interface Concern extends Standing {
+export interface Concern extends Summed {
   readonly kind: string;
   readonly name: string;
-  readonly summary: string;
   readonly href: string;
 }
 
@@ -39,14 +38,6 @@ interface Cluster {
   readonly volumes: readonly VolumeView[];
 }
 
-const causesFirst = ["store", "node", "volume", "service", "job"];
-
-/** The most urgent first. Among equals, causes such as a lost node come before their effects. */
-function byUrgency(a: Concern, b: Concern): number {
-  return compareTones(a.tone, b.tone) || causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind);
-}
-
-/** Only the master says what is wrong. The stream gives its list in no order. */
 export function needingAttention(problems: readonly StandingProblem[]): Concern[] {
   return problems.map(ofProblem).sort(byUrgency);
 }
@@ -71,20 +62,8 @@ export function underWay(cluster: Cluster, nowMs: number): Concern[] {
 }
 
 function ofProblem(problem: StandingProblem): Concern {
-  const { kind, name, member, message, brief = message } = problem;
-  return {
-    kind,
-    name,
-    ...problemStanding(problem),
-    summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
-    href: hrefOf(problem),
-  };
-}
-
-function hrefOf({ kind, name, cause }: StandingProblem): string {
-  if (kind === "node" || kind === "volume" || kind === "service" || kind === "job")
-    return links[kind](name);
-  return cause === "would-not-survive" ? links.whatIf : links.nodes;
+  const { kind, name } = problem;
+  return { ...problemStanding(problem), kind, name, href: pageOfProblem(problem) };
 }
 
 function ofNode(node: NodeView): Concern {
@@ -98,12 +77,10 @@ function ofVolume(volume: VolumeView): Concern {
 
 function ofService(service: ServiceView): Concern {
   const { name } = service.spec;
-  const summary = serviceSummary(service);
-  return { ...serviceStanding(service), kind: "service", name, summary, href: links.service(name) };
+  return { ...serviceStanding(service), kind: "service", name, href: links.service(name) };
 }
 
 function ofJob(job: LiveJob, nowMs: number): Concern {
   const { name } = job.spec;
-  const summary = jobSummary(job, nowMs);
-  return { ...jobStanding(job, nowMs), kind: "job", name, summary, href: links.job(name) };
+  return { ...jobStanding(job, nowMs), kind: "job", name, href: links.job(name) };
 }

@@ -56,7 +56,7 @@ interface RollBackProps extends Props {
 export function RollBack({ service: { spec }, to, image, isPrimary }: RollBackProps): VNode {
   const rollBack = async (): Promise<string> => {
     await post(v1`/services/${spec.name}/rollback`, { to });
-    return `${spec.name} rolls back to version ${shortVersion(to)}`;
+    return `service ${spec.name} rolls back to version ${shortVersion(to)}`;
   };
   return (
     <Action

@@ -5,13 +5,17 @@ import { links } from "../../route/links";
 import { formatCpus, formatSize } from "../../text/amounts";
 import { Absent } from "../../ui/absent";
 import { Page } from "../../ui/page";
+import { ScopeFact } from "../../ui/scope-choice";
 import { ServiceLogs } from "../logs/logs";
+import { Problems } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
+import { standingsOf } from "../problems/standing";
 import { Change } from "./change";
 import { EndedInstances } from "./ended-instances";
 import { History } from "./history";
 import { Restart } from "./service-actions";
 import { ServiceStatus } from "./service-status";
-import { wantedInstances, worstStanding } from "./standing";
+import { serviceStanding, wantedInstances } from "./standing";
 
 const list = { label: "Services", href: links.services };
 
@@ -22,13 +26,18 @@ interface ServicePageProps {
 
 export function ServicePage({ name, tab }: ServicePageProps): VNode {
   const service = live.services.get(name);
+  const problems = problemsOf("service", name);
   if (!service)
-    return <Absent kind="service" name={name} list={list} isKnown={live.services.isKnown} />;
+    return (
+      <Absent kind="service" name={name} list={list} isKnown={live.services.isKnown}>
+        <Problems problems={problems} />
+      </Absent>
+    );
   return (
     <Page
       title={name}
       trail={[list]}
-      standing={worstStanding(service, live.problems.list.value)}
+      standing={standingsOf(serviceStanding(service), problems)[0]}
       facts={<Facts service={service} />}
       actions={service.phase !== "unreadable" && <Restart service={service} />}
       tabs={[
@@ -72,11 +81,7 @@ function Facts({ service }: { readonly service: ServiceView }): VNode {
       <span>
         {formatCpus(cpus)} and {formatSize(memMiB)} each
       </span>
-      {scope !== undefined && (
-        <span>
-          scope <a href={links.scoped(links.services, scope)}>{scope}</a>
-        </span>
-      )}
+      <ScopeFact scope={scope} list={links.services} />
       {[...new Set(volumes.map(({ volume }) => volume))].map((volume) => (
         <span>
           volume <a href={links.volume(volume)}>{volume}</a>

@@ -1,24 +1,21 @@
 import type { VNode } from "preact";
-import type { ServiceVersionView, ServiceView, WhyView } from "../../contract";
+import type { ServiceView, WhyView } from "../../contract";
 import { v1 } from "../../live/api";
 import { live } from "../../live/cluster";
 import { useAnswer } from "../../live/use-answer";
 import { serviceCall } from "../../program/calls";
 import { Program } from "../../program/program";
-import { links } from "../../route/links";
-import { counted } from "../../text/amounts";
-import { sentence } from "../../text/words";
-import { Callout, Section } from "../../ui/page";
+import { Section } from "../../ui/page";
 import { DomainTable } from "../domains/domain-table";
 import { domainsOnPageOf } from "../domains/domains-of";
+import { problemsOf } from "../problems/problems-of";
 import { UsageCharts } from "../usage/usage";
 import { Failures } from "../why/failures";
-import { ProblemCallout } from "../why/problem";
 import { Refusals } from "../why/refusals";
 import { useHistory } from "./history";
 import { suggestEdits } from "./suggestion";
-import { Promote, RollBack } from "./service-actions";
-import { furtherProblems, serviceStanding, serviceSummary, wayBack } from "./standing";
+import { serviceStanding } from "./standing";
+import { Verdicts } from "./verdicts";
 import { Versions } from "./versions";
 
 /** Says what is the matter, then shows the instances, the evidence and the way out. */
@@ -31,6 +28,7 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
   const { refusals = [], failures = [] } =
     (service.problem === undefined ? service.rolledBack : undefined) ?? why ?? {};
   const edits = suggestEdits(service, { refusals, failures }, history);
+  const hasIncident = problemsOf("service", name).some(({ cause }) => cause === "requests-fail");
   const hasEvidence = refusals.length > 0 || failures.length > 0;
   return (
     <>
@@ -55,7 +53,12 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): V
         </>
       )}
       <Domains service={service} />
-      <UsageCharts of="services" name={name} history={history} />
+      <UsageCharts
+        of="services"
+        name={name}
+        history={history}
+        usual={hasIncident ? "hour" : "week"}
+      />
     </>
   );
 }
@@ -67,73 +70,5 @@ function Domains({ service }: { readonly service: ServiceView }): VNode | null {
     <Section title="Domains">
       <DomainTable domains={domains} of={service.spec.name} />
     </Section>
-  );
-}
-
-interface VerdictProps {
-  readonly service: ServiceView;
-  readonly history: readonly ServiceVersionView[];
-}
-
-/** A green verdict below a problem would contradict it. */
-function Verdicts({ service, history }: VerdictProps): VNode {
-  const problems = furtherProblems(service, live.problems.list.value);
-  const isContradicted = problems.length > 0 && serviceStanding(service).tone === "good";
-  return (
-    <>
-      {problems.map((problem) => (
-        <ProblemCallout problem={problem} />
-      ))}
-      {!isContradicted && <Verdict service={service} history={history} />}
-    </>
-  );
-}
-
-function Verdict({ service, history }: VerdictProps): VNode {
-  const { tone } = serviceStanding(service);
-  const { canary, phase, step, rolledBack } = service;
-  const isUnsettled = phase !== "running" && phase !== "unreadable" && !rolledBack;
-  const to = isUnsettled ? wayBack(service, history) : undefined;
-  const image = history.find(({ version }) => version === to)?.image;
-  const actions = (
-    <>
-      {to !== undefined && (
-        <RollBack service={service} to={to} image={image} isPrimary={tone === "bad"} />
-      )}
-      {canary && tone !== "bad" && <Promote service={service} />}
-    </>
-  );
-  return (
-    <Callout tone={tone} title={sentence(serviceSummary(service))} actions={actions}>
-      <Impact service={service} />
-      {step && (
-        <p>
-          <a href={step.run === undefined ? links.job(step.job) : links.run(step.job, step.run)}>
-            See job {step.job}
-          </a>
-        </p>
-      )}
-    </Callout>
-  );
-}
-
-/** The effect of the trouble on the service's clients. */
-function Impact({ service }: Pick<VerdictProps, "service">): VNode | null {
-  const { healthy, updated, rolledBack, fallback } = service;
-  if (rolledBack)
-    return (
-      <p>
-        The last good version runs again. Correct the program if it still has the one that failed.
-        This notice ends with the next deploy of the service, or after an hour.
-      </p>
-    );
-  if (serviceStanding(service).tone !== "bad") return null;
-  if (healthy === 0) return <p>No instance is healthy, so the service is down.</p>;
-  return (
-    <p>
-      Still serving: {counted(healthy, "healthy instance")}
-      {updated === 0 && " of the old version"}.
-      {fallback !== undefined && " If this goes on, Covey rolls back by itself."}
-    </p>
   );
 }

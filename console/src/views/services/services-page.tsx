@@ -5,7 +5,6 @@ import { may } from "../../live/session";
 import { links } from "../../route/links";
 import { formatCpus, formatSize } from "../../text/amounts";
 import { matchesWords, sentence } from "../../text/words";
-import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
 import { Meter } from "../../ui/meter";
@@ -14,16 +13,25 @@ import { type Column, Table } from "../../ui/table";
 import { compareTones } from "../../ui/tone";
 import { BriefDomain } from "../domains/domain-table";
 import { domainsOf } from "../domains/domains-of";
-import { wantedInstances, worstStanding } from "./standing";
+import { State } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
+import { standingsOf } from "../problems/standing";
+import { serviceStanding, wantedInstances } from "./standing";
 
-const standingOf = (service: ServiceView) => worstStanding(service, live.problems.list.value);
+const standingOf = (service: ServiceView) =>
+  standingsOf(serviceStanding(service), problemsOf("service", service.spec.name))[0];
 
 const domainsShown = 3;
 const ofDomains: Column<ServiceView> = { title: "Domains", cell: domainLinks };
 
 const columns: readonly Column<ServiceView>[] = [
   { title: "Service", cell: ({ spec }) => <a href={links.service(spec.name)}>{spec.name}</a> },
-  { title: "State", cell: (service) => <Status {...standingOf(service)} /> },
+  {
+    title: "State",
+    cell: (service) => (
+      <State own={serviceStanding(service)} problems={problemsOf("service", service.spec.name)} />
+    ),
+  },
   { title: "Healthy", cell: healthyMeter },
   ofDomains,
   { title: "Image", cell: ({ spec }) => <span class="mono image">{spec.image}</span> },

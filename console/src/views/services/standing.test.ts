@@ -1,5 +1,5 @@
-import type { LiveTask, ServiceVersionView, ServiceView, StandingProblem } from "../../contract";
-import { furtherProblems, groupByVersion, wayBack, worstStanding } from "./standing";
+import type { LiveTask, ServiceVersionView } from "../../contract";
+import { groupByVersion, takenBackBy, wayBack } from "./standing";
 import { suggestEdits } from "./suggestion";
 
 function entry(version: string, state: string, changed: string[] = []): ServiceVersionView {
@@ -37,23 +37,7 @@ it("suspects what a failing version changed in its containers, not a later scali
   });
 });
 
-describe("a standing problem", () => {
-  const web = { spec: { name: "web", instances: 1 }, phase: "running" } as ServiceView;
-  const problem: StandingProblem = {
-    kind: "service",
-    name: "web",
-    cause: "requests-fail",
-    severity: "error",
-    message: "half of its requests fail",
-  };
-
-  it("outranks the health of its own service only", () => {
-    expect(worstStanding(web, [problem])).toMatchObject({ tone: "bad", label: "Requests fail" });
-    expect(worstStanding(web, [{ ...problem, kind: "job" }]).label).toBe("Running");
-  });
-
-  it("is not repeated if the service's state says the same", () => {
-    const failing = { ...problem, cause: "failing", message: "it exits" };
-    expect(furtherProblems({ ...web, problem: "it exits" }, [failing, problem])).toEqual([problem]);
-  });
+it("tells a rollback from a deploy and from a later change of the same version", () => {
+  const history = [entry("a", "current"), entry("a", "good"), entry("b", "bad"), entry("b", "bad")];
+  expect(history.map((_one, at) => takenBackBy(at, history) ?? "-").join("")).toBe("-b--");
 });

@@ -1,7 +1,8 @@
-import type { LiveTask, ServiceVersionView, ServiceView, StandingProblem } from "../../contract";
+import type { LiveTask, ServiceVersionView, ServiceView } from "../../contract";
 import { groupBy } from "../../live/collections";
 import { shortVersion } from "../../text/words";
-import { compareTones, problemStanding, type Standing } from "../../ui/tone";
+import type { Standing } from "../../ui/tone";
+import type { Summed } from "../problems/standing";
 
 export function wantedInstances({ nodes, scale, spec }: ServiceView): number {
   return nodes ?? scale?.wish ?? spec.instances;
@@ -17,7 +18,11 @@ const troubles: Partial<Record<ServiceView["phase"], Standing>> = {
   unreadable: { tone: "bad", label: "Unreadable" },
 };
 
-export function serviceStanding(service: ServiceView): Standing {
+export function serviceStanding(service: ServiceView): Summed {
+  return { ...stateOf(service), summary: serviceSummary(service) };
+}
+
+function stateOf(service: ServiceView): Standing {
   const { phase, canary, step, rolledBack } = service;
   const trouble = troubles[phase];
   if (trouble) return trouble;
@@ -38,36 +43,13 @@ function domainStanding({ routes, certificate }: ServiceView): Standing | undefi
 function countStanding(service: ServiceView): Standing {
   const { scale } = service;
   if (scale?.short !== undefined) return { tone: "warn", label: "Short" };
-  if (scale?.silent !== undefined) return { tone: "warn", label: "Load unknown" };
+  if (scale?.silent !== undefined) return { tone: "warn", label: "Load silent" };
   if (wantedInstances(service) > 0) return { tone: "good", label: "Running" };
   return { tone: "idle", label: scale ? "Idle" : "Stopped" };
 }
 
-/** The service's standing problems of which its own state says nothing, such as failing requests. */
-export function furtherProblems(
-  service: ServiceView,
-  all: readonly StandingProblem[],
-): StandingProblem[] {
-  const { spec, problem, rolledBack, routes, certificate, scale } = service;
-  const said = [problem, rolledBack?.why, routes?.problem, certificate?.problem, scale?.short];
-  return all
-    .filter(({ kind, name }) => kind === "service" && name === spec.name)
-    .filter(({ message }) => !said.some((text) => text !== undefined && message.endsWith(text)));
-}
-
-/** The most urgent of the service's state and its further problems. */
-export function worstStanding(
-  service: ServiceView,
-  all: readonly StandingProblem[],
-): Standing & { readonly summary: string } {
-  const own = { ...serviceStanding(service), summary: serviceSummary(service) };
-  return furtherProblems(service, all)
-    .map((one) => ({ ...problemStanding(one), summary: one.brief ?? one.message }))
-    .reduce((worst, one) => (compareTones(one.tone, worst.tone) < 0 ? one : worst), own);
-}
-
 /** One sentence: what the service waits for, or what is wrong with it. */
-export function serviceSummary(service: ServiceView): string {
+function serviceSummary(service: ServiceView): string {
   const { problem, canary, rolledBack, phase, certificate, updated, healthy } = service;
   const wanted = wantedInstances(service);
   if (problem !== undefined) return service.brief ?? problem;
@@ -105,6 +87,15 @@ export function wayBack(
   return fallback ?? (earlier.find(({ state }) => state === "good") ?? earlier[0])?.version;
 }
 
+/** The version that this change of the history has taken back. undefined: it was no rollback. */
+export function takenBackBy(
+  at: number,
+  history: readonly Pick<ServiceVersionView, "version" | "state">[],
+): string | undefined {
+  const [own, before] = history.slice(at);
+  return before?.state === "bad" && before.version !== own?.version ? before.version : undefined;
+}
+
 export interface VersionGroup {
   readonly version: string;
   readonly tasks: readonly LiveTask[];
@@ -115,13 +106,4 @@ export function groupByVersion(wanted: string, tasks: readonly LiveTask[]): Vers
   const groups = groupBy(tasks, ({ version }) => version);
   const older = [...groups.keys()].filter((version) => version !== wanted).sort();
   return [...older, wanted].map((version) => ({ version, tasks: groups.get(version) ?? [] }));
-}
-
-/** The version that this change of the history has taken back. undefined: it was no rollback. */
-export function takenBackBy(
-  at: number,
-  history: readonly Pick<ServiceVersionView, "version" | "state">[],
-): string | undefined {
-  const [own, before] = history.slice(at);
-  return before?.state === "bad" && before.version !== own?.version ? before.version : undefined;
 }

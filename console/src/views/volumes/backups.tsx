@@ -1,15 +1,26 @@
-import type { ComponentChildren, VNode } from "preact";
+import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { type Backup, coveredPeriods, periodInWords, type VolumeView } from "../../contract";
+import {
+  type Backup,
+  coveredPeriods,
+  type LiveJob,
+  periodInWords,
+  type VolumeView,
+} from "../../contract";
 import { post, v1 } from "../../live/api";
+import { nowMs } from "../../live/clock";
 import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { counted } from "../../text/amounts";
 import { sentence } from "../../text/words";
 import { Action } from "../../ui/action";
 import { Section } from "../../ui/page";
+import { Pair } from "../../ui/pair";
 import { RunNow } from "../jobs/job-actions";
 import { Dots, NextTime } from "../jobs/job-parts";
+import { jobStanding } from "../jobs/standing";
+import { State } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
 import { listBackups } from "./list-backups";
 import { LastBackup, LastRestore } from "./volume-parts";
 
@@ -22,18 +33,14 @@ export function Backups({ volume }: VolumeProps): VNode {
   const job = backup && live.jobs.get(`backup-${name}`);
   const [nextMs] = job?.nextMs ?? [];
   return (
-    <Section title="Backups" aside={job && <RunNow job={job.spec.name} label="Back up now" />}>
+    <Section title="Backups" aside={job && <RunNow job={job} />}>
       {backup ? (
         <dl class="card pairs">
           <Pair term="Last read back">
             <LastBackup volume={volume} />
           </Pair>
           <Pair term="Repository">{backup.repository}</Pair>
-          {job && (
-            <Pair term="Results">
-              <a href={links.job(job.spec.name)}>{job.spec.name}</a> <Dots job={job} />
-            </Pair>
-          )}
+          {job && <BackupJob job={job} />}
           {job && nextMs !== undefined && (
             <Pair term="Next">
               <NextTime job={job} atMs={nextMs} />
@@ -57,6 +64,23 @@ export function Backups({ volume }: VolumeProps): VNode {
         </p>
       )}
     </Section>
+  );
+}
+
+function BackupJob({ job }: { readonly job: LiveJob }): VNode {
+  const { name } = job.spec;
+  return (
+    <>
+      <Pair term="Job">
+        <span class="inline-list">
+          <a href={links.job(name)}>{name}</a>
+          <State own={jobStanding(job, nowMs.value)} problems={problemsOf("job", name)} />
+        </span>
+      </Pair>
+      <Pair term="Results">
+        <Dots job={job} />
+      </Pair>
+    </>
   );
 }
 
@@ -98,19 +122,5 @@ function Periods({ volume }: VolumeProps): VNode {
       ))}
       <Action needs="startRun" label="Read the repository" perform={read} />
     </>
-  );
-}
-
-interface PairProps {
-  readonly term: string;
-  readonly children: ComponentChildren;
-}
-
-function Pair({ term, children }: PairProps): VNode {
-  return (
-    <div>
-      <dt>{term}</dt>
-      <dd>{children}</dd>
-    </div>
   );
 }

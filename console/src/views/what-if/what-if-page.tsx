@@ -19,6 +19,8 @@ import { Status } from "../../ui/badge";
 import { Choice, Filter, filterText } from "../../ui/filter";
 import { Callout, Page, Pending, Section } from "../../ui/page";
 import { type Column, Table } from "../../ui/table";
+import { Problems } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
 import { effectStanding, type Row, rowsOf, weightOf } from "./matrix";
 
 export function WhatIfPage(): VNode {
@@ -31,6 +33,7 @@ export function WhatIfPage(): VNode {
       facts="What the death of each server would cost. Nothing is changed."
       actions={value && <Filter label="Filter by name" />}
     >
+      <Problems problems={problemsOf("cluster", "survival")} />
       {value && problem === undefined ? <Prediction view={value} /> : <Pending problem={problem} />}
     </Page>
   );

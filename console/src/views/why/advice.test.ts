@@ -6,12 +6,12 @@ function lacks(node: string, kind: "cpus" | "memMiB" = "cpus", amount = 0): Refu
 }
 const drained = { node: "n1", rule: "draining", message: "it is being drained" };
 
-it("puts the rule of most nodes first, and keeps a rule that it has no advice for", () => {
+it("puts the master's first rule first, then that of most nodes, and keeps a rule that it has no advice for", () => {
   const future = { node: "n3", rule: "future", message: "" };
-  const groups = groupByRule([drained, lacks("n10"), future, lacks("n2")]);
+  const groups = groupByRule([drained, future, lacks("n10"), lacks("n2")]);
   expect(groups.map(({ rule, refusals }) => [rule, ...refusals.map(({ node }) => node)])).toEqual([
-    ["resources", "n2", "n10"],
     ["draining", "n1"],
+    ["resources", "n2", "n10"],
     ["future", "n3"],
   ]);
   expect(groups.map(({ wayOut }) => wayOut !== undefined)).toEqual([true, true, false]);

@@ -36,12 +36,13 @@ export interface RuleGroup {
   readonly refusals: readonly Refusal[];
 }
 
-/** The rule that keeps most nodes away comes first. */
+/** The master lists first the refusal that matters most. Then come the rules that keep most nodes away. */
 export function groupByRule(refusals: readonly Refusal[]): RuleGroup[] {
   const sorted = refusals.toSorted((a, b) => compareNames(a.node, b.node));
+  const leads = ({ rule }: RuleGroup): number => Number(rule === refusals[0]?.rule);
   return [...groupBy(sorted, ({ rule }) => rule)]
     .map(([rule, group]) => ({ rule, wayOut: waysOut[rule], refusals: group }))
-    .sort((a, b) => b.refusals.length - a.refusals.length);
+    .sort((a, b) => leads(b) - leads(a) || b.refusals.length - a.refusals.length);
 }
 
 /** The change to the program that would find the task a place. undefined: there is none. */

@@ -9,8 +9,20 @@ export function linesOfProblem(message: string): string[][] {
   return message.split(/\n+|(?<=[.;]) +|(?<=,) (?=and 'covey )/).map((line) => line.split(command));
 }
 
+type PageOfWorkload = (name: string, tab?: "logs") => string | undefined;
+
 /** The page that shows what a command prints. undefined: the console has none. */
-export function pageOfCommand(text: string): string | undefined {
+export function pageOfCommand(text: string, pageOfWorkload: PageOfWorkload): string | undefined {
+  if (text === "covey what-if") return links.whatIf;
+  const [, verb, name = "", run] =
+    /^covey (why|logs|volumes why) ([a-z\d][a-z\d-]*)(?:\/([\w-]+))?$/.exec(text) ?? [];
+  if (verb === undefined) return searchOfCommand(text);
+  if (verb === "volumes why") return links.volume(name);
+  if (run !== undefined) return links.run(name, run);
+  return pageOfWorkload(name, verb === "logs" ? "logs" : undefined);
+}
+
+function searchOfCommand(text: string): string | undefined {
   const [, name, options = ""] =
     /^covey logs(?: ([a-z\d][a-z\d-]*))?((?: --(?:grep|since|until|context) [^\s"]+)+)$/.exec(
       text,
