@@ -6,18 +6,23 @@ import { volumeCall } from "../../program/calls";
 import { sizeCode } from "../../program/lines";
 import { Program } from "../../program/program";
 import { links } from "../../route/links";
-import { counted, formatSize } from "../../text/amounts";
+import { formatSize } from "../../text/amounts";
 import { sentence } from "../../text/words";
 import { Absent } from "../../ui/absent";
 import { Action } from "../../ui/action";
-import { Status } from "../../ui/badge";
 import { Callout, Page, Section } from "../../ui/page";
+import { ScopeFact } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
+import { RecentActivity } from "../activity/entries";
+import { Problems, State } from "../problems/problems";
+import { problemsOf } from "../problems/problems-of";
+import { addsTo, standingsOf } from "../problems/standing";
 import { NodeLink } from "../tasks/task-links";
 import { Backups } from "./backups";
-import { memberStanding, nearlyFull, storageStandings, volumeStanding } from "./standing";
-import { Fullness, type MemberProps, Standby, Users } from "./volume-parts";
+import { DataOrigin } from "./data-origin";
+import { memberStanding, nearlyFull, volumeStanding } from "./standing";
+import { Fullness, type MemberProps, problemsOfVolume, Standby, Users } from "./volume-parts";
 
 const list = { label: "Volumes", href: links.volumes };
 
@@ -25,46 +30,52 @@ const columns: readonly Column<MemberProps>[] = [
   { title: "Member", cell: ({ member }) => `Member ${member.member}` },
   {
     title: "State",
-    cell: ({ volume, member }) => <Status {...memberStanding(member, volume.spec.sizeMiB)} />,
+    cell: ({ volume, member }) => (
+      <State
+        own={memberStanding(member, volume)}
+        problems={problemsOfVolume(volume).filter((one) => one.member === member.member)}
+      />
+    ),
   },
   { title: "Node", cell: ({ member }) => <NodeLink name={member.node} /> },
   { title: "Form", cell: ({ member }) => member.storage ?? member.form ?? "–" },
   { title: "Used", cell: (row) => <Fullness {...row} /> },
   { title: "Mounted by", cell: (row) => <Users {...row} /> },
   { title: "Standby copy", kind: "prose", cell: (row) => <StandbyTerms {...row} /> },
-  { title: "Snapshots", kind: "prose", cell: (row) => <Snapshots {...row} /> },
+  { title: "Snapshots", cell: (row) => <Snapshots {...row} /> },
   { title: "Actions", kind: "actions", cell: (row) => <TakeSnapshot {...row} /> },
 ];
 
 export function VolumePage({ name }: { readonly name: string }): VNode {
   const volume = live.volumes.get(name);
   if (!volume)
-    return <Absent kind="volume" name={name} list={list} isKnown={live.volumes.isKnown} />;
-  const standing = volumeStanding(volume);
-  const { sizeMiB, access } = volume.spec;
+    return (
+      <Absent kind="volume" name={name} list={list} isKnown={live.volumes.isKnown}>
+        <Problems problems={problemsOf("volume", name)} />
+      </Absent>
+    );
+  const [own, problems] = [volumeStanding(volume), problemsOfVolume(volume)];
+  const { sizeMiB, access, scope } = volume.spec;
   const isFull = volume.members.some(({ usedMiB = 0 }) => usedMiB >= sizeMiB * nearlyFull);
   const rows = volume.members.map((member) => ({ volume, member }));
   return (
     <Page
       title={name}
       trail={[list]}
-      standing={standing}
+      standing={standingsOf(own, problems)[0]}
       facts={
         <>
           <span>{formatSize(sizeMiB)}</span>
           <span>access {access}</span>
+          <ScopeFact scope={scope} list={links.volumes} />
           {!volume.declared && <span>no program declares it</span>}
         </>
       }
     >
-      {standing.tone !== "good" && (
-        <Callout tone={standing.tone} title={sentence(standing.summary)} />
+      <Problems problems={problems} />
+      {own.tone !== "good" && addsTo(own, problems) && (
+        <Callout tone={own.tone} title={sentence(own.summary)} />
       )}
-      {storageStandings(volume)
-        .filter(({ summary }) => summary !== standing.summary)
-        .map(({ tone, summary }) => (
-          <Callout tone={tone} title={sentence(summary)} />
-        ))}
       <Section title="Where it is">
         <Table
           label="Members"
@@ -73,6 +84,7 @@ export function VolumePage({ name }: { readonly name: string }): VNode {
           keyOf={(row) => `${row.member.member}`}
         />
       </Section>
+      <DataOrigin volume={volume} />
       <div class="columns">
         <Backups volume={volume} />
         <Section title={isFull ? "What to change" : "In your program"}>
@@ -82,6 +94,7 @@ export function VolumePage({ name }: { readonly name: string }): VNode {
           />
         </Section>
       </div>
+      <RecentActivity about={{ kind: "volume", name }} />
     </Page>
   );
 }
@@ -98,15 +111,13 @@ function StandbyTerms({ member }: MemberProps): VNode {
   );
 }
 
-function Snapshots({ member: { snapshots, oldCopies, givenUp } }: MemberProps): VNode {
+function Snapshots({ member: { snapshots } }: MemberProps): VNode {
   const taken = snapshots.filter((one) => one.taken);
   const newest = taken.at(-1);
   return (
     <>
-      {newest ? `${taken.length}, the last ` : "None"}
+      {newest ? `${taken.length}, the last ` : "none"}
       {newest && <RelativeTime atMs={newest.atMs} />}
-      {oldCopies.length > 0 && `; earlier data in ${counted(oldCopies.length, "place")}`}
-      {givenUp !== undefined && <span class="second-line">{sentence(givenUp)}</span>}
     </>
   );
 }

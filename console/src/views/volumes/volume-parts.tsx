@@ -1,17 +1,27 @@
 import type { VNode } from "preact";
-import { formatDuration, type VolumeMemberView, type VolumeView } from "../../contract";
+import {
+  formatDuration,
+  type StandingProblem,
+  type VolumeMemberView,
+  type VolumeView,
+} from "../../contract";
 import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { formatSize } from "../../text/amounts";
 import { Meter } from "../../ui/meter";
 import { RelativeTime } from "../../ui/time";
+import { problemsOf } from "../problems/problems-of";
 import { taskTitle } from "../tasks/standing";
 import { NodeLink } from "../tasks/task-links";
-import { nearlyFull } from "./standing";
+import { nearlyFull, storageProblems } from "./standing";
 
 export interface MemberProps {
   readonly volume: VolumeView;
   readonly member: VolumeMemberView;
+}
+
+export function problemsOfVolume(volume: VolumeView): StandingProblem[] {
+  return [...problemsOf("volume", volume.spec.name), ...storageProblems(volume)];
 }
 
 export function Fullness({ volume: { spec }, member: { usedMiB } }: MemberProps): VNode {
@@ -62,8 +72,9 @@ export function LastBackup({ volume }: Pick<MemberProps, "volume">): VNode {
 
 /** The last restore or drill that has worked. */
 export function LastRestore({ volume }: Pick<MemberProps, "volume">): VNode {
-  const { lastRestore, spec } = volume;
-  if (!lastRestore) return <span class="quiet">{spec.backup ? "never tried" : "–"}</span>;
+  const { lastRestore, spec, drill } = volume;
+  const never = drill?.failure === undefined ? "never tried" : "never";
+  if (!lastRestore) return <span class="quiet">{spec.backup ? never : "–"}</span>;
   return (
     <>
       <RelativeTime atMs={lastRestore.atMs} />

@@ -1,20 +1,22 @@
 import type { VNode } from "preact";
+import type { VolumeView } from "../../contract";
 import { live } from "../../live/cluster";
 import { may } from "../../live/session";
 import { links } from "../../route/links";
 import { matchesWords } from "../../text/words";
-import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
 import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
+import { State } from "../problems/problems";
 import { NodeLink } from "../tasks/task-links";
-import { volumeStanding } from "./standing";
+import { memberStanding } from "./standing";
 import {
   Fullness,
   LastBackup,
   LastRestore,
   type MemberProps,
+  problemsOfVolume,
   Standby,
   Users,
 } from "./volume-parts";
@@ -30,7 +32,14 @@ const columns: readonly Column<MemberProps>[] = [
   },
   {
     title: "State",
-    cell: ({ volume, member }) => <Status {...volumeStanding({ ...volume, members: [member] })} />,
+    cell: ({ volume, member }) => (
+      <State
+        own={memberStanding(member, volume)}
+        problems={problemsOfVolume(volume).filter(
+          (one) => (one.member ?? member.member) === member.member,
+        )}
+      />
+    ),
   },
   { title: "Node", cell: ({ member }) => <NodeLink name={member.node} /> },
   { title: "Used", cell: (row) => <Fullness {...row} /> },
@@ -41,8 +50,10 @@ const columns: readonly Column<MemberProps>[] = [
 ];
 
 export function VolumesPage(): VNode {
+  const isWell = (volume: VolumeView) => problemsOfVolume(volume).length === 0;
   const rows = live.volumes.list.value
     .filter(({ spec }) => isInChosenScope(spec))
+    .sort((a, b) => Number(isWell(a)) - Number(isWell(b)))
     .flatMap((volume) => volume.members.map((member) => ({ volume, member })))
     .filter(({ volume, member }) =>
       matchesWords(`${volume.spec.name} ${member.node ?? ""}`, filterText()),
