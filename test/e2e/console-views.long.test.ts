@@ -7,9 +7,10 @@ import type {
   SimulatedOptions,
 } from "../../agent/test/benches/simulated-cluster";
 import { startSimulatedCluster } from "../../agent/test/benches/simulated-cluster";
+import { everyProblem } from "../../agent/test/benches/simulated/trouble-scenes";
 import { load, newPage, openBrowser, signedInPage, visit } from "../../scripts/console/browser";
 import { buildConsole } from "../../scripts/console/build";
-import { button, confirm, expectShown, watchForFaults } from "./console-browser";
+import { button, confirm, expectShown, viewLink, watchForFaults } from "./console-browser";
 
 jest.setTimeout(600_000);
 
@@ -29,6 +30,7 @@ const lists = [
   "/roles",
   "/logs",
   "/activity",
+  "/problems",
 ];
 
 let browser: Browser | undefined;
@@ -290,7 +292,7 @@ describe("a busy site whose requests fail", () => {
 
   it("charts requests with their deploys, but only for a service that has some", async () => {
     const page = await open();
-    await visit(page, "/services/ads-web");
+    await visit(page, "/services/ads-web?range=week");
     await expectShown(page.getByRole("img", { name: /and 9 deploys$/ }).nth(4));
     await page.getByRole("slider", { name: "Requests at a time" }).fill(String(7 * 48 - 12));
     await expectShown(page.getByText("30 s p95"));
@@ -299,6 +301,36 @@ describe("a busy site whose requests fail", () => {
     await visit(page, "/services/ads-tools");
     const titles = page.getByRole("figure").getByRole("heading");
     expect(await titles.allInnerTexts()).toEqual(["Processors", "Peak memory"]);
+  });
+
+  it("reads the time that a finger touches, also at the edge of a chart", async () => {
+    const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
+    await visit(page, "/services/ads-web?range=week");
+    const plot = page.locator(".chart-plot").first();
+    const { width = 0 } = (await plot.boundingBox()) ?? {};
+    for (const share of [0.04, 0.5, 0.96]) {
+      await plot.tap({ position: { x: share * width, y: 30 } });
+      const step = Number(await plot.getByRole("slider").inputValue());
+      expect(Math.abs(step - share * 7 * 48)).toBeLessThan(2);
+    }
+  });
+
+  it("shows a colleague in another time zone the same lines", async () => {
+    const berlin = await open({ timezoneId: "Europe/Berlin" });
+    await visit(berlin, "/logs?name=ads-web&since=9h");
+    await berlin.waitForURL(/since=20[^&]*Z/);
+    const until = new Date(Date.now() - 4 * 3_600_000);
+    await berlin
+      .getByLabel("Until")
+      .fill(until.toLocaleString("sv", { timeZone: "Europe/Berlin" }));
+    await button(berlin, "Find").click();
+    await berlin.waitForURL(/until=20[^&]*Z/);
+    const newYork = await open({ timezoneId: "America/New_York" });
+    await load(newYork, berlin.url());
+    for (const page of [berlin, newYork])
+      await expectShown(page.getByText("22 matching lines in all."));
+    const local = until.toLocaleString("sv", { timeZone: "America/New_York" });
+    expect(await newYork.getByLabel("Until").inputValue()).toBe(local.replace(/:00$/, ""));
   });
 
   it("leads from the problem to the traceback, which stays text, and says what is missing", async () => {
@@ -356,9 +388,129 @@ describe("a busy site whose requests fail", () => {
     }
   });
 
+  it("opens on the last hour, in one time zone, and rolls back from the problem's box", async () => {
+    const page = await open({ timezoneId: "America/New_York" });
+    await visit(page, "/services/ads-web");
+    expect(await page.getByLabel("Time shown").inputValue()).toBe("hour");
+    const box = page.locator(".callout", { hasText: "Requests fail" });
+    const prose = await box.locator("p:not(:has(code))").allInnerTexts();
+    expect(prose.join()).toMatch(/version \w+ at \d+ \w+ 20\d\d, \d\d:\d\d/);
+    expect(prose.join()).not.toMatch(/\dZ/);
+    await button(box, "Roll back").click();
+    await button(page.getByRole("dialog"), "Roll back").click();
+    await expectShown(page.getByText("the cluster may differ from your program"));
+    await expectShown(page.getByRole("img", { name: /and 1 rollback$/ }));
+  });
+
   it.each(looks)("has no barriers in its problem, charts and search: %s", async (_name, look) => {
     const paths = ["", "/services/ads-web", "/logs?grep=ERROR&context=8", "/logs?since=lunch"];
     expect(await barriersAt(await open(look), paths)).toEqual([]);
+  });
+});
+
+describe("a cluster with every problem", () => {
+  simulate("problems");
+
+  it("leads from each problem of the overview to a page that shows it whole", async () => {
+    const page = await open();
+    const hrefs = new Map<string, string>();
+    await page.getByRole("button", { name: /^Show all/ }).click();
+    for (const { kind, cause } of everyProblem) {
+      const mark = `This is ${kind}/${cause}.`;
+      hrefs.set(mark, (await page.getByRole("link", { name: mark }).getAttribute("href")) ?? "");
+    }
+    for (const [href, own] of Map.groupBy(hrefs, ([, href]) => href)) {
+      await visit(page, href.replace("/console", ""));
+      for (const [mark] of own) await expectShown(page.locator(".callout").getByText(mark));
+      expect(await page.locator(".page-title .good").count()).toBe(0);
+    }
+  });
+
+  it.each([
+    ["/services", "web"],
+    ["/jobs", "report"],
+    ["/volumes", "files"],
+    ["/nodes", "n1"],
+  ])("shows them in the list %s", async (path, name) => {
+    const page = await open();
+    await visit(page, path);
+    const row = page.getByRole("row", { name: new RegExp(`^${name} `) });
+    await expectShown(row.locator(".states .bad"));
+    expect(await row.locator(".states .good").count()).toBe(0);
+  });
+
+  it.each(looks)("has no barriers: %s", async (_name, look) => {
+    const paths = ["", "/problems", "/what-if", "/nodes", "/nodes/n1", "/volumes/files"];
+    expect(await barriersAt(await open(look), paths)).toEqual([]);
+  });
+});
+
+describe("volumes after a bad day", () => {
+  simulate("volumes");
+
+  it("shows an old backup beside a failed drill, whose run has its output and no retry", async () => {
+    const page = await open();
+    await visit(page, "/volumes");
+    await expectShown(page.getByRole("row", { name: /^prod-db Drill fails Backup old/ }));
+    await visit(page, "/volumes/prod-db");
+    await expectShown(page.locator(".callout", { hasText: "Backup old" }));
+    await expectShown(page.getByRole("listitem").filter({ hasText: /A drill of .* failed/ }));
+    await button(page, "Back up now").click();
+    await expectShown(page.getByRole("heading", { name: "Back up prod-db now?" }));
+    await page.keyboard.press("Escape");
+    await page.getByRole("link", { name: /^covey logs restore-prod-db/ }).click();
+    await expectShown(page.getByRole("log").getByText("checking the copy"));
+    expect(await page.getByRole("button", { name: /^Retry/ }).count()).toBe(0);
+  });
+
+  it("tells of a takeover and of a refresh", async () => {
+    const page = await open();
+    await visit(page, "/volumes/prod-uploads");
+    await expectShown(page.locator(".page-title").getByText("Newer data"));
+    await expectShown(page.getByText(/A standby copy took over from n4/));
+    await visit(page, "/volumes/staging-db");
+    await expectShown(page.getByText("Its data has come from a backup of prod-db."));
+  });
+
+  it("blames the drained node of a volume, and claims nothing about a lost node", async () => {
+    const page = await open();
+    await visit(page, "/services/prod-queue");
+    const headline = page.locator(".callout-title").first();
+    expect(await headline.innerText()).toMatch(
+      /^Volume 'prod-queue' is on node n3, which .*drained/,
+    );
+    await visit(page, "/nodes/n5");
+    await expectShown(page.getByText("nobody knows what runs there"));
+  });
+
+  it("gives a retried run the time of its attempts", async () => {
+    const page = await open();
+    await visit(page, "/jobs/staging-import");
+    await page.getByRole("table", { name: "Runs" }).getByRole("link").first().click();
+    await expectShown(page.getByText("ran for 28 s"));
+  });
+
+  it("keeps a scope from list to list, apart from one whose name begins alike", async () => {
+    const page = await open();
+    await visit(page, "/services?scope=staging");
+    const names = page.getByRole("rowheader").getByRole("link");
+    await viewLink(page, "Jobs").click();
+    await expectShown(page.getByRole("table", { name: "Jobs" }));
+    expect((await names.allInnerTexts()).sort()).toEqual([
+      ...["backup", "refresh", "restore"].map((work) => `${work}-staging-db`),
+      "staging-import",
+    ]);
+    const asked = page.waitForRequest(/v1\/logs/);
+    await viewLink(page, "Logs").click();
+    const { searchParams } = new URL((await asked).url());
+    expect(searchParams.get("names")).toContain("backup-staging-db");
+    await expectShown(page.getByRole("log").getByRole("link", { name: "staging-db" }));
+    expect(await page.getByRole("log").getByRole("link", { name: "staging-eu" }).count()).toBe(0);
+  });
+
+  it.each(looks)("has no barriers: %s", async (_name, look) => {
+    const paths = ["prod-db", "prod-uploads", "staging-db"].map((name) => `/volumes/${name}`);
+    expect(await barriersAt(await open(look), ["/volumes", ...paths])).toEqual([]);
   });
 });
 

@@ -32,6 +32,7 @@ import { SimulatedOutput } from "./simulated/programs";
 import { masterAs, type Scene } from "./simulated/scene";
 import { shopScene } from "./simulated/shop-scene";
 import { siteScene } from "./simulated/site-scene";
+import { problemsScene, volumesScene } from "./simulated/trouble-scenes";
 
 const scenes = {
   empty: emptyScene,
@@ -40,6 +41,8 @@ const scenes = {
   site: siteScene,
   large: largeScene,
   incident: incidentScene,
+  volumes: volumesScene,
+  problems: problemsScene,
 };
 const address = "127.0.0.1";
 /** How often simulated time catches up with the clock. */

@@ -169,7 +169,10 @@ describe("a drill", () => {
     await drill();
     await drill();
     expect(await world.settled(cluster.jobs.run("restore-data", failed?.id ?? ""))).toEqual(failed);
-    const texts = world.masterControl().activity().map(({ text }) => text);
+    const texts = world
+      .masterControl()
+      .activity()
+      .map(({ text }) => text);
     expect(texts.filter((text) => text.startsWith("a drill"))).toEqual([
       "a drill of volume 'data' passed again",
       "a drill of volume 'data' failed",

@@ -19,7 +19,11 @@ beforeAll(async () => {
     await cluster.world.put(mounting(`${scope}-web`, [`${scope}-files`], { scope }));
     await cluster.putJob({ name: `${scope}-report`, scope, image: "report:1" });
   }
-  await cluster.putJob({ name: "staging-tools", image: "t", env: { COVEY_VOLUME: "staging-files" } });
+  await cluster.putJob({
+    name: "staging-tools",
+    image: "t",
+    env: { COVEY_VOLUME: "staging-files" },
+  });
 });
 
 it.each(["staging", "staging-eu"])("lists in %s its own jobs and its volumes'", async (scope) => {
