@@ -52,9 +52,9 @@ export function Users({ member: { tasks } }: MemberProps): VNode {
 export function Standby({ member: { standby } }: Pick<MemberProps, "member">): VNode {
   if (!standby?.copy) return <span class="quiet">none</span>;
   return (
-    <>
+    <span class="in-text">
       <NodeLink name={standby.copy.node} />, <RelativeTime atMs={standby.copy.atMs} />
-    </>
+    </span>
   );
 }
 

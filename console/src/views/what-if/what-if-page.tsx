@@ -103,9 +103,9 @@ function Name({ thing: { kind, name, service = name } }: { readonly thing: Thing
   };
   const href = kind in hrefs ? hrefs[kind as keyof typeof hrefs] : links.service(service);
   return (
-    <>
+    <span class="in-text">
       <a href={href}>{name}</a> <span class="quiet">{kind}</span>
-    </>
+    </span>
   );
 }
 
