@@ -43,12 +43,11 @@ it("names the resource that the volume's node lacks for a job, at any moment", a
   await world.settled(cluster.jobs.startRun("report", { args: [], env: {} }));
   const cause = `volume 'data' is on node ${home}, which lacks processors (needs 100 cpus`;
   await cluster.pass(6000);
-  // Each change makes the master offer one node alone.
+  // A node that returns is offered alone, so the offers of the nodes fall out of step.
   for (const node of world.names.filter((one) => one !== home)) {
-    const constraints = [{ attribute: "node", operator: "CLUSTER", value: node }] as const;
-    await world.put(mounting(`on-${node}`, [], { volumes: undefined, constraints }));
-    await cluster.pass(1300);
-    await world.put(mounting(`on-${node}`, [], { volumes: undefined, constraints, instances: 0 }));
+    await world.settled(world.masterControl().drain(node, 5000));
+    await cluster.pass(6300);
+    await world.settled(world.masterControl().undrain(node));
     for (let look = 0; look < 10; look++) {
       await cluster.pass(400);
       const { summary, refusals } = cluster.jobs.whyJob("report");

@@ -376,8 +376,7 @@ export class JobsScheduler {
         "conflict",
         `run '${ended.id}' is ${ended.state ?? "open"}: only what has failed can be tried again. 'covey run ${name}' begins another run`,
       );
-    const ofOwner = job.spec && this.state.owner()?.explainNoRetry?.(job.spec);
-    const obstacle = ofOwner ?? noRoomFor(job, ended);
+    const obstacle = this.state.explainNoRetry(job) ?? noRoomFor(job, ended);
     if (obstacle !== undefined) throw new ControlError("conflict", obstacle);
     const {
       state: _state,

@@ -95,6 +95,11 @@ export class JobsState {
     return this.owner()?.plan(spec, attempt) ?? { spec };
   }
 
+  /** Why the job's owner lets nobody repeat its runs. undefined: anybody may. */
+  explainNoRetry({ spec }: JobState): string | undefined {
+    return spec && this.owner()?.explainNoRetry?.(spec);
+  }
+
   /** Why no node takes the job's container, once for each node. */
   refusalsOf({ name, refusals, home }: JobState): Refusal[] {
     // It takes no ordinary offers, so the reasons for those say nothing.

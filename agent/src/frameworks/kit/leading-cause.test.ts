@@ -20,6 +20,12 @@ it.each<[Refusal, string, string]>([
   expect(explainRefusals({ ...what, home }, refusals)).not.toContain("n3");
 });
 
+it("names the member to move, if the volume has several", () => {
+  expect(explainRefusals({ ...what, home: { ...home, member: 1 } }, [drained])).toContain(
+    "'covey volumes move data --member 1'",
+  );
+});
+
 it("blames only the node that a constraint names", () => {
   const constraint = { attribute: "node", operator: "CLUSTER", value: "n2" } as const;
   const other = { node: "n1", rule: "constraint", message: "it is not n2", constraint };

@@ -5,6 +5,8 @@ import type { Refusal } from "../../model/sharing/scheduler";
 export interface Home {
   readonly node: string;
   readonly volume: string;
+  /** undefined: the volume has only one. */
+  readonly member?: number | undefined;
   /** `volume 'data' is on node n2` */
   readonly bond: string;
 }
@@ -37,12 +39,13 @@ interface Cause {
 export function causeOnOnlyNode(refusals: readonly Refusal[], home?: Home): Cause | undefined {
   const { refusal, bond, volume } = bindingOf(refusals, home) ?? {};
   if (!refusal) return undefined;
+  const which = home?.member === undefined ? "" : ` --member ${home.member}`;
   const elsewhere =
     volume === undefined
       ? "loosen 'constraints'"
       : isAway(refusal)
         ? `follow 'covey volumes why ${volume}'`
-        : `move the volume by 'covey volumes move ${volume}'`;
+        : `move the volume by 'covey volumes move ${volume}${which}'`;
   return {
     cause: `${bond}, which ${faultOf(refusal)}`,
     wayOut: `${mendOf(refusal)}, or ${elsewhere}`,

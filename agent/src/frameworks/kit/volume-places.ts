@@ -119,7 +119,8 @@ export class VolumeNeed {
     for (const { volume, number, member, mount } of this.uses) {
       const { staged } = volume.states[0] ?? {};
       const at = (node: string, words: string): Home => {
-        return { node, volume: volume.name, bond: `${words} node ${node}` };
+        const which = volume.members > 1 ? number : undefined;
+        return { node, volume: volume.name, member: which, bond: `${words} node ${node}` };
       };
       if (staged && staged.job === job)
         return at(staged.copy.node, `the second copy of volume '${volume.name}' is on`);

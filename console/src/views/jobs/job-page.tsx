@@ -103,16 +103,10 @@ interface VerdictProps {
 /** A job that is well needs no words. */
 function Verdicts({ job, summary }: VerdictProps): VNode {
   const { tone } = jobStanding(job, nowMs.value);
-  const { last, paused, spec } = job;
+  const { paused, spec } = job;
   const problems = problemsOf("job", spec.name);
   const ofRuns = problems.find(({ cause }) => cause === "failed" || cause === "stuck");
-  const failed = last && canRetry(last) ? last : undefined;
-  const task = failed?.attempts.findLast(({ state }) => state !== "TASK_FINISHED")?.task;
-  const evidence = {
-    actions: failed && <Retry job={spec.name} run={failed} label="Retry" />,
-    details: task !== undefined && <LastLines task={task} />,
-    isBrief: ofRuns?.cause === "failed",
-  };
+  const evidence = { ...ofLastFailure(job), isBrief: ofRuns?.cause === "failed" };
   const { actions, details }: Addition = ofRuns ? {} : evidence;
   const needsWords = paused || (!ofRuns && tone !== "good" && tone !== "idle");
   return (
@@ -125,6 +119,15 @@ function Verdicts({ job, summary }: VerdictProps): VNode {
       )}
     </>
   );
+}
+
+function ofLastFailure({ last, spec }: LiveJob): Addition {
+  if (!last || !canRetry(last)) return {};
+  const task = last.attempts.findLast(({ state }) => state !== "TASK_FINISHED")?.task;
+  return {
+    actions: <Retry job={spec.name} run={last} label="Retry" />,
+    details: task !== undefined && <LastLines task={task} />,
+  };
 }
 
 function NextRuns({ job }: { readonly job: LiveJob }): VNode {

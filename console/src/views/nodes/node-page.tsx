@@ -12,7 +12,7 @@ import { RelativeTime } from "../../ui/time";
 import { RecentActivity } from "../activity/entries";
 import { Problems } from "../problems/problems";
 import { problemsOf } from "../problems/problems-of";
-import { addsTo, standingsOf } from "../problems/standing";
+import { addsTo, inOrderFor, standingsOf } from "../problems/standing";
 import { ownerLink, ownerName, taskStanding, urgentFirst } from "../tasks/standing";
 import { TerminalLink } from "../tasks/task-links";
 import { UsageCharts } from "../usage/usage";
@@ -66,7 +66,7 @@ export function NodePage({ name }: { readonly name: string }): VNode {
       facts={<Facts node={node} />}
       actions={<Drain node={node} />}
     >
-      <Problems problems={problems} />
+      <Problems problems={inOrderFor(own, problems)} />
       {own.tone !== "good" && addsTo(own, problems) && (
         <Callout tone={own.tone} title={sentence(own.summary)} />
       )}

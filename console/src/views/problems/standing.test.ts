@@ -28,6 +28,11 @@ it("lets no problem hide another, and puts an error first", () => {
   expect(labels(well, problems)).toEqual(["Drill fails", "Backup old"]);
 });
 
+it("leads with the problem that is the thing's state", () => {
+  const problems = [problem("certificate"), problem("failing")];
+  expect(labels({ ...well, tone: "bad", label: "Failing" }, problems)[0]).toBe("Failing");
+});
+
 it("keeps a state that says something else, and drops one that says the same", () => {
   const deploying = { tone: "busy", label: "Deploying", summary: "it starts" } as const;
   expect(labels(deploying, [problem("short")])).toEqual(["Short", "Deploying"]);

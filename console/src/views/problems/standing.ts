@@ -52,13 +52,19 @@ export function addsTo(own: Summed, problems: readonly StandingProblem[]): boole
   return problems.length === 0 || (own.tone !== "good" && !sameAs(own, problems));
 }
 
+/** Among equally urgent problems, the one that is the thing's state leads, such as `lost`. */
+export function inOrderFor(own: Summed, problems: readonly StandingProblem[]): StandingProblem[] {
+  const same = sameAs(own, problems);
+  return urgentFirst(problems.toSorted((a, b) => Number(b === same) - Number(a === same)));
+}
+
 /** All that must be said of a thing, the most urgent first. */
 export function standingsOf(
   own: Summed,
   problems: readonly StandingProblem[],
 ): [Summed, ...Summed[]] {
   const [first = own, ...others] = [
-    ...problems.map(problemStanding),
+    ...inOrderFor(own, problems).map(problemStanding),
     ...(addsTo(own, problems) ? [own] : []),
   ].sort((a, b) => compareTones(a.tone, b.tone));
   return [first, ...others];

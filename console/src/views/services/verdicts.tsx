@@ -6,7 +6,7 @@ import { sentence, shortVersion } from "../../text/words";
 import { Callout } from "../../ui/page";
 import { type Addition, Problems } from "../problems/problems";
 import { problemsOf } from "../problems/problems-of";
-import { addsTo, sameAs } from "../problems/standing";
+import { addsTo, inOrderFor, sameAs } from "../problems/standing";
 import { Promote, RollBack } from "./service-actions";
 import { serviceStanding, takenBackBy, wayBack } from "./standing";
 
@@ -28,7 +28,7 @@ export function Verdicts(props: VerdictProps): VNode {
   };
   return (
     <>
-      <Problems problems={problems} add={add} />
+      <Problems problems={inOrderFor(own, problems)} add={add} />
       {addsTo(own, problems) && (
         <Callout tone={own.tone} title={sentence(own.summary)} actions={actions}>
           {details}

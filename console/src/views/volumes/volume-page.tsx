@@ -17,7 +17,7 @@ import { RelativeTime } from "../../ui/time";
 import { RecentActivity } from "../activity/entries";
 import { Problems, State } from "../problems/problems";
 import { problemsOf } from "../problems/problems-of";
-import { addsTo, standingsOf } from "../problems/standing";
+import { addsTo, inOrderFor, standingsOf } from "../problems/standing";
 import { NodeLink } from "../tasks/task-links";
 import { Backups } from "./backups";
 import { DataOrigin } from "./data-origin";
@@ -72,7 +72,7 @@ export function VolumePage({ name }: { readonly name: string }): VNode {
         </>
       }
     >
-      <Problems problems={problems} />
+      <Problems problems={inOrderFor(own, problems)} />
       {own.tone !== "good" && addsTo(own, problems) && (
         <Callout tone={own.tone} title={sentence(own.summary)} />
       )}

@@ -33,14 +33,16 @@ export function WhatIfPage(): VNode {
       facts="What the death of each server would cost. Nothing is changed."
       actions={value && <Filter label="Filter by name" />}
     >
-      <Problems problems={problemsOf("cluster", "survival")} />
+      <Problems problems={ownProblems()} />
       {value && problem === undefined ? <Prediction view={value} /> : <Pending problem={problem} />}
     </Page>
   );
 }
 
+const ownProblems = () => problemsOf("cluster", "survival");
+
 function Prediction({ view }: { readonly view: WhatIfView }): VNode {
-  const { scenarios, away } = view;
+  const { scenarios } = view;
   const fatal = scenarios.filter((one) => breakersOf(one).length > 0);
   const chosen =
     scenarios.find((one) => nodeOf(one) === queryValue("node")) ?? fatal[0] ?? scenarios[0];
@@ -49,20 +51,9 @@ function Prediction({ view }: { readonly view: WhatIfView }): VNode {
     const node = nodeOf(scenario);
     return { title: node, cell: ({ effects }) => <Cell node={node} effect={effects.get(node)} /> };
   });
-  const named =
-    fatal.length > 3 ? `any of ${fatal.length} servers` : fatal.map(nodeOf).join(" or ");
   return (
     <>
-      <Callout
-        tone={fatal.length > 0 ? "bad" : "good"}
-        title={
-          fatal.length > 0
-            ? `The cluster would not survive the death of ${named}`
-            : "The cluster survives the death of any one server"
-        }
-      >
-        {away.length > 0 && <p>Unavailable already: {away.join(", ")}.</p>}
-      </Callout>
+      <Verdict fatal={fatal} away={view.away} />
       <div class="what-if">
         <Table
           label="Servers against services"
@@ -74,6 +65,27 @@ function Prediction({ view }: { readonly view: WhatIfView }): VNode {
       </div>
       {chosen && <Details chosen={chosen} all={scenarios} />}
     </>
+  );
+}
+
+interface VerdictProps extends Pick<WhatIfView, "away"> {
+  readonly fatal: readonly Scenario[];
+}
+
+/** A green verdict below the standing problem would contradict it. */
+function Verdict({ fatal, away }: VerdictProps): VNode | null {
+  const absent = away.length > 0 && <p>Unavailable already: {away.join(", ")}.</p>;
+  const named =
+    fatal.length > 3 ? `any of ${fatal.length} servers` : fatal.map(nodeOf).join(" or ");
+  if (fatal.length === 0 && ownProblems().length > 0) return absent || null;
+  return fatal.length > 0 ? (
+    <Callout tone="bad" title={`The cluster would not survive the death of ${named}`}>
+      {absent}
+    </Callout>
+  ) : (
+    <Callout tone="good" title="The cluster survives the death of any one server">
+      {absent}
+    </Callout>
   );
 }
 
