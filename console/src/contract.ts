@@ -26,6 +26,7 @@ export {
   thingKey,
 } from "../../agent/src/contract/text/effect-words";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
+export { readMoment } from "../../agent/src/contract/text/moments";
 export { runTimeMs } from "../../agent/src/contract/text/run-time";
 export { namesInScope, type Workload } from "../../agent/src/contract/text/scope-search";
 export {

@@ -6,8 +6,8 @@ import { live } from "../../live/cluster";
 import { links } from "../../route/links";
 import { navigate } from "../../route/router";
 import { counted } from "../../text/amounts";
-import { readTime } from "../../text/typed-times";
 import { Action, fieldText } from "../../ui/action";
+import { readTime } from "../../ui/typed-times";
 import { runsByHand, volumeOfJob } from "./standing";
 
 export function RunNow({ job }: { readonly job: LiveJob }): VNode | null {

@@ -2,8 +2,8 @@ import type { TargetedEvent, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { live } from "../../live/cluster";
 import { links, type LogSearchFields } from "../../route/links";
-import { asTyped } from "../../text/typed-times";
 import { knownScopes } from "../../ui/scope-choice";
+import { asTyped } from "../../ui/typed-times";
 
 type Fields = Required<LogSearchFields>;
 

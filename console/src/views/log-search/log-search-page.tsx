@@ -10,6 +10,7 @@ import { links, type LogSearchFields } from "../../route/links";
 import { navigate, queryValue, replaceAddress } from "../../route/router";
 import { messageOf } from "../../text/words";
 import { Empty, Page, Pending } from "../../ui/page";
+import { ownTimeZone } from "../../ui/typed-times";
 import { SearchForm } from "./form";
 import { pinned, questionOf } from "./query";
 import { Results, SearchProblem } from "./results";
@@ -22,7 +23,7 @@ export function LogSearchPage(): VNode {
       facts={
         <>
           <span>The last week's output of services and jobs, also of those that have ended</span>
-          <span>times in {Intl.DateTimeFormat().resolvedOptions().timeZone}</span>
+          <span>times in {ownTimeZone()}</span>
         </>
       }
     >

@@ -31,6 +31,7 @@ it.each([
   ["30m", march(5, 17, 30)],
   [" 2 hours ago", march(5, 16)],
   ["now", march(5, 18)],
+  ["1h30m", march(5, 16, 30)],
   ["3d", march(2, 18)],
   ["9:05", march(5, 9, 5)],
   ["2026-03-01", march(1, 0)],
@@ -40,8 +41,12 @@ it.each([
   expect(new Date(ask({ since }).query["since"] ?? "")).toEqual(time);
 });
 
-it.each(["3", "3 months", "25:00", "2026-13-01", "web 1"])("refuses the time '%s'", (until) => {
+it.each(["3", "3 months", "25:00", "web 1"])("refuses the time '%s'", (until) => {
   expect(() => ask({ until })).toThrow(`Until is '${until}', but must be a time such as 30m`);
+});
+
+it("refuses a day that the calendar lacks", () => {
+  expect(() => ask({ until: "2026-13-01" })).toThrow("but the calendar has no day 2026-13-01");
 });
 
 it("refuses a period that ends before it begins", () => {

@@ -1,7 +1,7 @@
 /** From the fields of the search's form, which the address holds, to the API's query. */
 import { namesInScope, type Workload } from "../../contract";
 import type { LogSearchFields } from "../../route/links";
-import { asTyped, readTime } from "../../text/typed-times";
+import { asTyped, readTime } from "../../ui/typed-times";
 
 type Fields = Required<LogSearchFields>;
 
