@@ -37,7 +37,7 @@ export const manualRules: ManualRules = {
     upgradePage,
     // A figure names the version that was measured, and a test the version that it upgrades.
     "docs/reference/performance.md",
-    "docs/start/platforms.md",
+    "docs/internals/test-coverage.md",
     // These are generated from descriptions that an editor shows without the upgrade page.
     "docs/reference/constructs/systems.md",
     "docs/resources/framework.md",
