@@ -16,11 +16,9 @@ const paths = listed.split("\n").filter((path) => path !== "" && existsSync(path
 const read = (wanted: (path: string) => boolean): Map<string, string> =>
   new Map(paths.filter(wanted).map((path) => [path, readFileSync(path, "utf8")]));
 const pages = read((path) => path.endsWith(".md") && !path.startsWith(".changeset/"));
-// The tests of these checks name pages that do not exist.
-const sources = read(
-  (path) =>
-    /\.(?:tsx?|[cm]js|sh|py|java|tf)$/.test(path) && !/^scripts\/docs\/.*\.test\.ts$/.test(path),
-);
+// The tests of these checks name pages that do not exist, and a recording those of its release.
+const exempt = /^(?:scripts\/docs\/.*\.test|constructs\/test\/released\/manual)\.ts$/;
+const sources = read((path) => /\.(?:tsx?|[cm]js|sh|py|java|tf)$/.test(path) && !exempt.test(path));
 const broken = [
   ...brokenReferences({ paths, pages }),
   ...missingPages(sources, paths),
