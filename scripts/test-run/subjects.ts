@@ -78,7 +78,7 @@ export const subjects: readonly Subject[] = [
     sources: [
       ...agent("model/node/log-driver.ts adapters/docker/log-driver.ts node/self-test/log-"),
       ...provider("resources/node/logs.ts"),
-      "docs/guides/diagnose.md",
+      "docs/reference/logs.md",
     ],
     tests: "log-shipping",
   },

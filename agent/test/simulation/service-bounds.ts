@@ -22,7 +22,7 @@ interface Wrong {
 const serviceBounds = { tooManyMs: 10_000, tooFewMs: 20_000 };
 /**
  * An agent waits this much longer for an engine that hangs, before it returns the launch
- * (docs/guides/tasks.md).
+ * (docs/reference/tasks.md).
  */
 const silentEngineMs = 30_000;
 

@@ -27,7 +27,7 @@ async function deploy(logs: Logs): Promise<Outcome> {
 }
 
 function logsOfGuide(protocol: "udp" | "tcp"): Logs {
-  const code = blockOf("diagnose.md", "new Cluster").replace(
+  const code = blockOf("../reference/logs.md", "new Cluster").replace(
     "udp://10.0.0.9",
     `${protocol}://${site.monitor.address}`,
   );
@@ -86,7 +86,7 @@ beforeAll(async () => {
     "restic:1": await ensureResticImage(quietly),
   });
   await site.serve("rsyslogd -n -iNONE", {
-    "/etc/rsyslog.d/covey.conf": blockOf("diagnose.md", "imtcp"),
+    "/etc/rsyslog.d/covey.conf": blockOf("../reference/logs.md", "imtcp"),
   });
   expectDone(await site.deploy(program));
 });
