@@ -1,4 +1,4 @@
-# Prints the id that "latest" means, "ambiguous", or nothing. docs/guides/backups.md states the rule.
+# Prints the id that "latest" means, "ambiguous", or nothing. docs/reference/backups.md states the rule.
 $FILES > 0 {
   data = $DATA
   if (!(data in first)) first[data] = NR
