@@ -4,7 +4,7 @@ const taken = /^(postgres|template[01]|public|none|pg_.*|replicator|rewinder)$/;
 
 export function whyReserved(name: string): string | undefined {
   if (name === "postgres")
-    return "belongs to the superuser; choose another name, and copy the tables as docs/systems/postgres.md shows";
+    return "belongs to the superuser; choose another name, and copy the tables as docs/reference/postgres.md shows";
   return taken.test(name) ? "belongs to PostgreSQL or Patroni; choose another name" : undefined;
 }
 

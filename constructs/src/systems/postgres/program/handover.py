@@ -19,7 +19,7 @@ SUCCESSOR = "/dev/shm/successor"
 # A request lapses, because an update may be called off before the member stops.
 LEAVES_WITHIN_S = 60
 # In these versions, the leader's key holds the leader's name and is locked by that member's session.
-# docs/systems/postgres.md names them.
+# docs/reference/postgres.md names them.
 KNOWN_PATRONIS = ("3.0.", "3.1.", "3.2.", "3.3.", "4.0.", "4.1.")
 
 
