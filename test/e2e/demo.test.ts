@@ -9,10 +9,11 @@ import { exampleDir } from "../../scripts/demo/example";
 import { findRemains } from "../../scripts/demo/remains";
 import { repository } from "../../scripts/paths";
 import { Demo } from "./demo-process";
+import { sectionOf } from "./page-steps";
 
-/** The first code block of the README in this language. */
+/** The first code block in this language of the README's section on the demo. */
 function readmeBlock(language: string): string {
-  const readme = readFileSync(join(repository, "README.md"), "utf8");
+  const readme = sectionOf(readFileSync(join(repository, "README.md"), "utf8"), "The demo");
   const [, text] = new RegExp(`^\`\`\`${language}\n([^]+?)^\`\`\`$`, "m").exec(readme) ?? [];
   if (text === undefined) throw new Error(`README.md has no code block of ${language}`);
   return text;
