@@ -99,14 +99,10 @@ it("one server runs both applications, after their own migrations", async () => 
     "DATABASE_URL: database }":
       'DATABASE_URL: database }, secretEnv: { SECRET_KEY: cluster.secretFor("wagtail") }',
     "members: 3": "members: 1",
+    "voters: 3": "voters: 1",
   });
   await reader.take([init!, ...editsOf(rest), ...withDatabase]);
-  await reader.take(
-    tutorial("Back up the database", {
-      "members: 3": "members: 1",
-      "from orders": "from django_migrations",
-    }),
-  );
+  await reader.take(tutorial("Try the backup"));
   await reader.take(
     tutorial("Add a second app", {
       '"python3", "migrate.py"': '"node", "migrate.cjs"',
