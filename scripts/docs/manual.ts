@@ -35,8 +35,7 @@ export const manualRules: ManualRules = {
   banned: { "taken back": "rolled back, preempted or rescinded", "is away": "is unavailable" },
   mayNameOldVersions: [
     upgradePage,
-    // A figure names the version that was measured, and a test the version that it upgrades.
-    "docs/reference/performance.md",
+    // A test names the version that it upgrades.
     "docs/internals/test-coverage.md",
     // These are generated from descriptions that an editor shows without the upgrade page.
     "docs/reference/constructs/systems.md",
