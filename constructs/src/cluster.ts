@@ -135,8 +135,8 @@ export interface ClusterProps {
    */
   readonly backup?: ClusterBackup | false;
   /**
-   * Raise it to replace the cluster's token, authority and keys in the next deploy. Tasks keep
-   * running, and generated passwords stay.
+   * Raise it to replace the cluster's token, authority, keys and generated passwords in the next
+   * deploy. Only the systems with such passwords and their clients get a rolling update.
    * @default 1
    */
   readonly secretsVersion?: number;

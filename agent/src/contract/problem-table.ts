@@ -194,7 +194,7 @@ const rows = {
       meaning: "The cluster's log driver does not start, or some tasks run without it.",
       remedy:
         "Start the receiver, or correct `logs.driver`. Then restart the services that the message names.",
-      page: "guides/diagnose",
+      page: "reference/logs",
     },
     "self-test-store": {
       meaning: "Consul does not behave as Covey's store or its DNS expect.",
@@ -204,7 +204,7 @@ const rows = {
     "self-test-consul": {
       meaning: "Consul's data files are not in the form that Covey expects.",
       remedy: "Upgrade Covey, or use a tested version of Consul.",
-      page: "start/platforms",
+      page: "internals/consul",
     },
   },
   volume: {
@@ -243,7 +243,7 @@ const rows = {
       meaning: "The volume has started without data that a node has brought back since.",
       remedy:
         "Use that data with `covey volumes restore NAME --copy ID`, or delete it with `covey volumes rm NAME --copy ID`.",
-      page: "guides/restores",
+      page: "reference/backups",
     },
     "standby-old": {
       meaning:
@@ -300,13 +300,13 @@ const rows = {
       meaning:
         "No available node has all of a built image. It starts only where Docker has it already.",
       remedy: "Bring its nodes back, or deploy again to rebuild it.",
-      page: "guides/images",
+      page: "reference/images",
     },
     "few-copies": {
       meaning: "A built image has had too few copies for 15 minutes.",
       remedy:
         "The message says why no other node takes a copy. Bring nodes back, or free space on their disks.",
-      page: "guides/images",
+      page: "reference/images",
       alert: { sameAs: "lost", ofLostNode: "always" },
     },
     unreadable: {
@@ -378,7 +378,7 @@ const rows = {
         "A member's `mayStop` or `beforeStop` command has refused for two minutes, so an update, shrink, move or drain waits.",
       remedy:
         "`covey why NAME` shows the command's output. Remove the cause, or stop the member without asking it: `covey kill TASK`.",
-      page: "guides/volumes",
+      page: "reference/volumes",
     },
     "load-silent": {
       meaning:
@@ -395,7 +395,7 @@ const rows = {
       meaning:
         "Clients connect through a link to a port that the service does not declare, and are refused.",
       remedy: `Add the port to the service's \`ports\`. If you correct the client instead, the problem ends after ${refusalMinutes} minutes.`,
-      page: "guides/links",
+      page: "reference/links",
       alert: { ofLostNode: "never" },
     },
     "not-linked": notLinked,
@@ -440,7 +440,7 @@ const rows = {
         "An instance of this load balancer lacks a route or a certificate of a service's `domains`, or its agent is silent. It serves the others.",
       remedy:
         "Restart a silent agent. If HAProxy refuses a certificate, run `covey renew SERVICE` with the service of that domain. Otherwise run `covey restart NAME`.",
-      page: "guides/domains",
+      page: "guides/load-balancing",
       alert: { ofLostNode: "never" },
     },
     dns: {
@@ -494,7 +494,7 @@ const rows = {
     "notices-refused": {
       meaning: "The job's webhook does not accept its notices.",
       remedy: "Check the URL in the job's `notify`.",
-      page: "guides/jobs",
+      page: "reference/jobs",
     },
   },
   backup: {
@@ -534,7 +534,7 @@ const rows = {
       meaning:
         "There are more than 200 problems, and the further ones get no alerts. This cause appears only in alerts.",
       remedy: "`covey problems` lists all of them.",
-      page: "operations/alerts",
+      page: "reference/alerts",
     },
   },
 } as const satisfies Record<string, Record<string, ProblemRow>>;
