@@ -17,6 +17,7 @@ export {
   parseBackups,
   periodInWords,
 } from "../../agent/src/contract/text/backup-list";
+export { causesFirst } from "../../agent/src/contract/standing-problem";
 export { placeOf } from "../../agent/src/contract/text/place";
 export { resolvingOf, servingOf } from "../../agent/src/contract/text/domain-words";
 export {

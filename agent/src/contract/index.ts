@@ -117,7 +117,7 @@ export type { OffersQuery, OffersView, OfferView } from "./offers";
 export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
 export { marathonPath, mesosPaths, mesosReads, mesosVersion, pingPath } from "./mesos-paths";
-export type { RaisedProblem, StandingProblem } from "./standing-problem";
+export { causesFirst, type RaisedProblem, type StandingProblem } from "./standing-problem";
 export type { FenceView } from "./fence";
 export { fenceFields, fenceProblem } from "../model/fence";
 export { notifySchema } from "./notify";

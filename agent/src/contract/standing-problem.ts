@@ -20,6 +20,20 @@ export interface StandingProblem {
 }
 
 type Kind = StandingProblem["kind"];
+
+/** Lists show causes, such as a lost node, before their effects. */
+export const causesFirst: readonly Kind[] = [
+  "cluster",
+  "store",
+  "node",
+  "volume",
+  "image",
+  "service",
+  "job",
+  "backup",
+  "receiver",
+];
+
 type ReportedCause = string & { readonly isReported: true };
 
 /** A problem that this master raises: its cause has a row in `problemTable`, or another program reported it. */

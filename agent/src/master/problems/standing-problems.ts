@@ -2,7 +2,7 @@
  * The one list that the API, the command line, the console, metrics and alerts show. It is derived from
  * the master's present state at each request, so an entry cannot outlive its cause.
  */
-import type { RaisedProblem } from "../../contract/index";
+import { causesFirst, type RaisedProblem } from "../../contract/index";
 import { ControlError, type Control, type MasterControl } from "../../ports/control";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { Steps } from "../../ports/slices";
@@ -15,18 +15,6 @@ interface Sources {
   /** Why Consul does not answer. undefined: it does. */
   readonly consul: string | undefined;
 }
-
-const causesFirst: readonly RaisedProblem["kind"][] = [
-  "cluster",
-  "store",
-  "node",
-  "volume",
-  "image",
-  "service",
-  "job",
-  "backup",
-  "receiver",
-];
 
 /**
  * Lists errors before warnings, and causes such as a lost node before their effects. Throws

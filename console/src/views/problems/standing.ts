@@ -1,5 +1,5 @@
 /** Only the master says what is wrong. A thing's own view says only what it is doing. */
-import type { StandingProblem } from "../../contract";
+import { causesFirst, type StandingProblem } from "../../contract";
 import { links } from "../../route/links";
 import { capitalized } from "../../text/words";
 import { compareTones, type Standing } from "../../ui/tone";
@@ -19,10 +19,9 @@ export function problemStanding(problem: StandingProblem): Summed {
   };
 }
 
-const causesFirst = ["cluster", "store", "node", "volume", "image", "service", "job"];
-
 function rankOf(kind: string): number {
-  return causesFirst.includes(kind) ? causesFirst.indexOf(kind) : causesFirst.length;
+  const rank = causesFirst.findIndex((one) => one === kind);
+  return rank < 0 ? causesFirst.length : rank;
 }
 
 /** The most urgent first. Among equals, causes such as a lost node come before their effects. */
