@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Cluster, Host } from "@covey/constructs";
 import { App, TerraformOutput, TerraformStack } from "cdktf";
+import { forGarage } from "../../constructs/src/systems/garage/bucket";
 import { region } from "../../constructs/src/systems/s3";
 import { ask, ensureUploadsImage, type Site } from "../../test/e2e/systems/uploads";
 import { type Outcome, TerraformProject } from "../../test/e2e/terraform-project";
@@ -140,7 +141,8 @@ async function startApp(
   const env = [
     ...[`LISTEN=${site.address}`, "S3_BUCKET=media", `AWS_ENDPOINT_URL=http://${endpoint}`],
     ...[`AWS_ACCESS_KEY_ID=${key[0]}`, `AWS_SECRET_ACCESS_KEY=${key[1]}`, `AWS_REGION=${region}`],
-    ...["AWS_EC2_METADATA_DISABLED=true", "AWS_RESPONSE_CHECKSUM_VALIDATION=WHEN_REQUIRED"],
+    "AWS_EC2_METADATA_DISABLED=true",
+    ...Object.entries(forGarage).map((entry) => entry.join("=")),
   ];
   await start([...env.map((one) => `--env=${one}`), image]);
   await waitFor("the app", patience, () => ratesOf(site, { bytes: 16_384, count: 100 }));

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { forGarage } from "../../../constructs/src/systems/garage/bucket";
 import { synthesized } from "../../../constructs/test/synthesized";
 import { attempt, type CommandResult, run } from "../../../scripts/command";
 import { repository } from "../../../scripts/paths";
@@ -85,7 +86,7 @@ export class GarageContainers {
       AWS_ACCESS_KEY_ID: `GK${createHash("sha256").update(secret).digest("hex").slice(0, 24)}`,
       AWS_SECRET_ACCESS_KEY: secret,
       AWS_EC2_METADATA_DISABLED: "true",
-      AWS_RESPONSE_CHECKSUM_VALIDATION: "WHEN_REQUIRED",
+      ...forGarage,
     };
     await this.#run(name, ["--network=host", ...variables(env), this.images.app]);
     const site = { address, port: 8000 };

@@ -36,8 +36,13 @@ export interface BucketServer {
 /** Garage takes the part of a request's host before this name for the bucket. */
 export const s3Host = "s3.uses.internal";
 
-/** For an object of several parts, Garage 2.2 sends a checksum that the libraries take for that of all its bytes. */
-const forGarage = { AWS_RESPONSE_CHECKSUM_VALIDATION: "WHEN_REQUIRED" };
+/** Amazon's libraries need these settings for Garage 2.2. */
+export const forGarage = {
+  // Garage refuses a signed checksum after the body, which the library for Java sends with each upload.
+  AWS_REQUEST_CHECKSUM_CALCULATION: "WHEN_REQUIRED",
+  // For an object of several parts, Garage sends a checksum that the libraries take for that of all its bytes.
+  AWS_RESPONSE_CHECKSUM_VALIDATION: "WHEN_REQUIRED",
+};
 
 /** A bucket of S3, with a key that opens only this bucket. Made by `Garage.addBucket`. */
 export class GarageBucket extends S3Bucket implements Usable {

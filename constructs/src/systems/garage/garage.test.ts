@@ -82,6 +82,16 @@ describe("a bucket", () => {
       expect(links[`${host}.uses.internal`]).toMatch(/"files".*service-files-bucket-media/);
   });
 
+  it("turns off the checksums on which Garage fails, by `uses` and by `clientEnv`", () => {
+    const off = {
+      AWS_REQUEST_CHECKSUM_CALCULATION: "WHEN_REQUIRED",
+      AWS_RESPONSE_CHECKSUM_VALIDATION: "WHEN_REQUIRED",
+    };
+    const media = (on: Cluster) => on.addGarage("files").addBucket("media");
+    expect(client((on) => ({ uses: { S3_URL: media(on) } })).secrets).toMatchObject(off);
+    expect(client((on) => ({ env: media(on).clientEnv() })).env).toMatchObject(off);
+  });
+
   it("refuses a second source of such a variable", () => {
     const using = (first: string, second?: string, more = {}) =>
       client((on) => {
