@@ -396,7 +396,10 @@ export const subjects: readonly Subject[] = [
     sources: [...system("ceph"), "scripts/images/ceph"],
     tests: "ceph ceph-care ceph-small ceph-programs data-safety-ceph",
   },
-  { sources: [...system("garage"), "scripts/images/garage"], tests: "garage garage-members" },
+  {
+    sources: [...system("garage"), "scripts/images/garage"],
+    tests: "garage garage-members garage-refresh",
+  },
   { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },
   {

@@ -49,6 +49,23 @@ export class GarageContainers {
     }
   }
 
+  /** As Covey does: member 0 gets a copy of the volume, and the others start empty when it is ready. */
+  async restore(volume: string, id: string, members: readonly number[]): Promise<void> {
+    await this.kill(0, 1, 2);
+    this.erase(1, 2);
+    await this.copy(volume, 0);
+    this.env = { MEMBERS: `${members.length}`, COVEY_RESTORE_ID: id };
+    await this.start(0);
+    await this.ready(0);
+    await this.start(...members.slice(1));
+    await this.ready(...members);
+  }
+
+  async copy(from: number | string, to: number | string): Promise<void> {
+    this.erase(to);
+    await run("cp", ["--archive", this.volume(from), this.volume(to)]);
+  }
+
   async ready(...members: number[]): Promise<void> {
     for (const member of members)
       await waitFor(`member ${member}`, this.patience, () => this.isReady(member));
@@ -109,8 +126,8 @@ export class GarageContainers {
   }
 
   /** Runs a program of the members on a volume, without a network. */
-  alone(volume: number | string, program: string): Promise<CommandResult> {
-    const words = [...this.#asMember(0, volume, "none"), `/program/${program}`];
+  alone(volume: number | string, program: string, ...own: string[]): Promise<CommandResult> {
+    const words = [...this.#asMember(0, volume, "none"), `/program/${program}`, ...own];
     return attempt("docker", ["run", "--rm", ...words], { deadlineMs: 120_000 });
   }
 

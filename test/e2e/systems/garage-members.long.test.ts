@@ -28,18 +28,6 @@ async function hook(member: number, name: string): Promise<void> {
   expect(result).toMatchObject({ code: 0, stderr: "" });
 }
 
-/** As Covey does: member 0 gets the backup, and the others start empty when it is ready. */
-async function restore(id: string, members: number[]): Promise<void> {
-  await garage.kill(0, 1, 2);
-  garage.erase(0, 1, 2);
-  await copy(garage.volume("backup"), garage.volume(0));
-  garage.env = { MEMBERS: `${members.length}`, COVEY_RESTORE_ID: id };
-  await garage.start(0);
-  await garage.ready(0);
-  await garage.start(...members.slice(1));
-  await garage.ready(...members);
-}
-
 beforeAll(async () => {
   const quiet = () => undefined;
   garage.images = { garage: await ensureGarageImage(quiet), app: await ensureUploadsImage() };
@@ -140,7 +128,7 @@ it("fills an empty member before it is ready, so that it can stand in for anothe
 });
 
 it("restores exactly the backup's objects, also beside a member that has missed the restore", async () => {
-  await restore("first", [0, 1, 2]);
+  await garage.restore("backup", "first", [0, 1, 2]);
   await garage.kill(1);
   garage.erase(1);
   await copy(garage.volume("filled"), garage.volume(1));
@@ -154,7 +142,7 @@ it("restores exactly the backup's objects, also beside a member that has missed 
 });
 
 it("restores into one member, and refuses another number without a restore", async () => {
-  await restore("second", [0]);
+  await garage.restore("backup", "second", [0]);
   app = await garage.app(0, second);
   expect(await user.lost(backedUp)).toEqual([]);
   expect((await garage.exec(0, "sh", "/program/fits.sh", "1")).code).toBe(0);

@@ -44,6 +44,17 @@ describe("Garage", () => {
     expect(without["without_backup"]).toBe(true);
   });
 
+  it.each([[["remove-objects", "media/passports/"]], [false as const]])(
+    "runs its own scrub in a refresh, and gives it the user's %j",
+    (scrub) => {
+      const find = garage({ refreshFrom: { volume: "live", scrub } }, { backup: repository });
+      expect(find("volume", "files")["refresh_from"]).toMatchObject({
+        subfolder: "volume-live",
+        scrub: ["python3", "-B", "/program/scrub_copy.py", ...(scrub || [])],
+      });
+    },
+  );
+
   it("leads domains to the web port of an isolated member, and its keeper to a declared port", () => {
     const find = garage({ isolated: true });
     const members = find("service", "files");

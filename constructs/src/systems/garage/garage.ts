@@ -19,7 +19,7 @@ import { type BucketServer, GarageBucket, type GarageBucketProps, s3Host } from 
 import { misusesOf } from "./misuse";
 
 export interface GarageProps
-  extends MemberProps, IsolatedProps, Pick<DataVolumeProps, "restoreFrom"> {
+  extends MemberProps, IsolatedProps, Pick<DataVolumeProps, "restoreFrom" | "refreshFrom"> {
   /** 1, or 3 to survive the loss of a server. Only a restore can change it. @default 3 */
   readonly members?: number;
   /** The size of each member's volume. Each member holds all objects. @default 10 GiB */
@@ -169,13 +169,14 @@ function membersOf(name: string, props: GarageProps, ports: Ports): MemberDefini
     dataAt: "/data",
     volume: {
       size: Size.gibibytes(10),
-      ...given(props, "restoreFrom"),
+      ...given(props, "restoreFrom", "refreshFrom"),
       ...(backup !== undefined && { backup: backup && { ...backup, ...hooks } }),
     },
     scratch: { "/tmp": Size.mebibytes(16) },
     program: join(__dirname, "program/member"),
     start: python("/program/start.py"),
     checkCopy: python("/program/check_copy.py"),
+    scrubCopy: python("/program/scrub_copy.py"),
     mayUpdate: ["sh", "/program/fits.sh", count],
     // Domains lead to the first port, and an isolated member declares only the first shared one.
     ...(isolated

@@ -47,7 +47,7 @@ def main():
     backup.put_in_place()
     if damaged := damaged_objects():
         sys.exit(f"covey: {len(damaged)} objects of the backup are damaged; upload or delete them: {damaged[:20]}")
-    start.write_settings({**os.environ, "HOST": "127.0.0.1", "S3_PORT": "3900", "RPC_PORT": "3901", "PORT_WEB": "3902"})
+    start.write_settings(**start.WITHOUT_NETWORK)
     with subprocess.Popen(["garage", "server"]) as server:
         try:
             names = sorted(name for bucket in buckets_of(server) for name in bucket["globalAliases"] if "." not in name)

@@ -19,6 +19,7 @@ DATA = Path("/data")
 META = DATA / "meta"
 DATABASE = META / "db.sqlite"
 BLOCKS = DATA / "blocks"
+RECORD = DATA / "covey.json"
 CONFIG = Path(os.environ["GARAGE_CONFIG_FILE"])
 ADMIN_SOCKET = "/tmp/admin.sock"
 
@@ -105,7 +106,7 @@ def write_durably(path, content):
 def read_record():
     """`complete`: the volume has had all data once. `alone`: it was restored, and no other member has joined."""
     try:
-        return json.loads((DATA / "covey.json").read_text())
+        return json.loads(RECORD.read_text())
     except FileNotFoundError:
         return {"members": MEMBERS, "restore": RESTORE, "complete": MEMBERS == 1, "alone": False}
 
@@ -115,4 +116,4 @@ noting = threading.Lock()
 
 def note(**changes):
     with noting:
-        write_durably(DATA / "covey.json", json.dumps(read_record() | changes).encode())
+        write_durably(RECORD, json.dumps(read_record() | changes).encode())

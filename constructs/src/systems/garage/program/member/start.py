@@ -12,6 +12,8 @@ import garage
 from garage import IDS, MEMBER, MEMBERS, META, RESTORE
 
 SYNC_COMMITS = Path("/opt/garage/lib/sync-commits.so")
+# The settings of a drill and of a scrub.
+WITHOUT_NETWORK = {"HOST": "127.0.0.1", "S3_PORT": "3900", "RPC_PORT": "3901", "PORT_WEB": "3902"}
 
 
 def prepare():
@@ -27,7 +29,7 @@ def prepare():
         sys.exit(f"covey: this data has members: {had}, and Garage cannot change that to {MEMBERS}. Deploy {had} again")
     garage.note(restore=RESTORE)
     shutil.rmtree(backup.FOLDER, ignore_errors=True)
-    write_settings(os.environ)
+    write_settings()
 
 
 def restore():
@@ -36,14 +38,15 @@ def restore():
     garage.note(restore=RESTORE, members=MEMBERS, complete=True, alone=True)
 
 
-def write_settings(variables):
+def write_settings(**changes):
     # Garage does not sync these files. It refuses to start if a power cut has left only some of them.
     (META / "data_layout").unlink(missing_ok=True)
     (META / "node_key").write_bytes(bytes([MEMBER] * 32) + bytes.fromhex(IDS[MEMBER]))
     (META / "node_key.pub").write_bytes(bytes.fromhex(IDS[MEMBER]))
     secrets = {"RPC_SECRET": garage.token("rpc"), "ADMIN_TOKEN": garage.token("admin")}
     garage.CONFIG.touch(mode=0o600)
-    garage.CONFIG.write_text(Template(Path("/program/garage.toml").read_text()).substitute(variables, **secrets))
+    template = Template(Path("/program/garage.toml").read_text())
+    garage.CONFIG.write_text(template.substitute(os.environ | changes | secrets))
 
 
 if __name__ == "__main__":

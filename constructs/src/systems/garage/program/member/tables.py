@@ -74,23 +74,30 @@ def decoded(value, marker, of_map=None):
 
 
 def objects(database):
-    """Yields (key, version, blocks) for each object with blocks. `blocks` is None if its rows are not all there."""
+    """Yields (key, version, blocks) for each object. `blocks` is None if its rows are not all there."""
     for (value,) in database.execute(f"select v from {tree('object')}"):
         row = decoded(value, b"G2s3ob")
-        done = [one for one in row["versions"] if isinstance(one["state"], dict) and "Complete" in one["state"]]
-        data = done[-1]["state"]["Complete"] if done else None
-        if isinstance(data, dict) and "FirstBlock" in data:
-            version = done[-1]["uuid"]
-            yield row["key"], version, blocks_of(database, version, data["FirstBlock"][0]["size"])
+        if version := present_version(row):
+            yield row["key"], version["uuid"], blocks_of(database, version)
 
 
-def blocks_of(database, version, size):
-    value = value_of(database, "version", version)
+def present_version(row):
+    """None if the object is deleted, or its first upload has not ended."""
+    done = [one for one in row["versions"] if isinstance(one["state"], dict) and "Complete" in one["state"]]
+    return done[-1] if done and done[-1]["state"]["Complete"] != "DeleteMarker" else None
+
+
+def blocks_of(database, version):
+    data, uuid = version["state"]["Complete"], version["uuid"]
+    # A small object lies within its row.
+    if "Inline" in data:
+        return []
+    value = value_of(database, "version", uuid)
     blocks = [block for _, block in decoded(value, b"G09s3v")["blocks"]["vals"]] if value else []
-    if sum(block["size"] for block in blocks) != size:
+    if sum(block["size"] for block in blocks) != data["FirstBlock"][0]["size"]:
         return None
     # Garage deletes a block that has no reference.
-    references = [value_of(database, "block_ref", block["hash"] + version) for block in blocks]
+    references = [value_of(database, "block_ref", block["hash"] + uuid) for block in blocks]
     if not all(one and not decoded(one, b"")["deleted"] for one in references):
         return None
     return [block["hash"].hex() for block in blocks]
