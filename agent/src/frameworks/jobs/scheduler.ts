@@ -376,8 +376,8 @@ export class JobsScheduler {
         "conflict",
         `run '${ended.id}' is ${ended.state ?? "open"}: only what has failed can be tried again. 'covey run ${name}' begins another run`,
       );
-    const full = noRoomFor(job, ended);
-    if (full !== undefined) throw new ControlError("conflict", full);
+    const obstacle = this.state.explainNoRetry(job) ?? noRoomFor(job, ended);
+    if (obstacle !== undefined) throw new ControlError("conflict", obstacle);
     const {
       state: _state,
       stop: _stop,

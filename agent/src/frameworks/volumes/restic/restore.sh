@@ -3,7 +3,7 @@
 #
 # BACKUP: an id, or "latest".
 # COVEY_OWN_DATA: the volume's node or cluster is gone, so "latest" means the data that the volume had.
-# COVEY_NEWEST: a refresh copies the data that was backed up last, so "latest" is never ambiguous.
+# COVEY_NEWEST: a refresh copies the data that was backed up last, so "latest" is never ambiguous, and may be empty.
 # COVEY_RESTORE_TIME, COVEY_RESTORE_SECONDS: in place of BACKUP. The last backup before that time is restored,
 #   and the archives of the next ones go to /data/replay/1, /data/replay/2 and so on.
 : "${BACKUP:=}" "${COVEY_RESTORE_TIME:=}"
@@ -12,9 +12,10 @@ sequels=
 opens || fail 70 "The repository does not open."
 if [ -n "$COVEY_RESTORE_TIME" ]; then
   read_backups
-  chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" "$(cat ./at-time.awk)" /tmp/backups)
+  chain=$(awk -v own="$COVEY_DATA" -v target="$COVEY_RESTORE_SECONDS" \
+    "$COLUMN_NAMES""$(cat ./at-time.awk)" /tmp/backups)
   if [ -z "$chain" ]; then
-    awk '$14 != "-" && !seen[$14]++ { printf "%.0f %.0f\n", $11, int($14) }' /tmp/backups |
+    awk "$COLUMN_NAMES"'$REACH != "-" && !seen[$REACH]++ { printf "%.0f %.0f\n", $AS_OF, int($REACH) }' /tmp/backups |
       while read -r from until; do
         echo "The backups cover $(date -u -d "@$from" +%FT%TZ) to $(date -u -d "@$until" +%FT%TZ)."
       done
@@ -29,9 +30,10 @@ elif [ "$BACKUP" = latest ]; then
   with_sizes </tmp/backups >/tmp/sized
   show </tmp/sized
   backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" -v newest="${COVEY_NEWEST:-}" \
-    "$(cat ./latest.awk)" /tmp/sized)
+    "$COLUMN_NAMES""$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
   if [ -z "$backup" ] && [ -n "${COVEY_DRILL:-}" ]; then echo "All backups are empty, so the drill has no file to try." && exit; fi
+  if [ -z "$backup" ] && [ -n "${COVEY_NEWEST:-}" ]; then echo "All backups are empty, and so is the copy." && exit; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
   if [ "$backup" = ambiguous ]; then
     fail 76 "These backups of '$VOLUME' hold different data, so 'latest' is ambiguous. Name one by its id."
