@@ -44,6 +44,17 @@ describe("Garage", () => {
     expect(without["without_backup"]).toBe(true);
   });
 
+  it.each([[["remove-objects", "media/passports/"]], [false as const]])(
+    "runs its own scrub in a refresh, and gives it the user's %j",
+    (scrub) => {
+      const find = garage({ refreshFrom: { volume: "live", scrub } }, { backup: repository });
+      expect(find("volume", "files")["refresh_from"]).toMatchObject({
+        subfolder: "volume-live",
+        scrub: ["python3", "-B", "/program/scrub_copy.py", ...(scrub || [])],
+      });
+    },
+  );
+
   it("leads domains to the web port of an isolated member, and its keeper to a declared port", () => {
     const find = garage({ isolated: true });
     const members = find("service", "files");
@@ -80,6 +91,16 @@ describe("a bucket", () => {
     const links = web["links"] as Record<string, string>;
     for (const host of ["s3-url", "s3", "media.s3"])
       expect(links[`${host}.uses.internal`]).toMatch(/"files".*service-files-bucket-media/);
+  });
+
+  it("turns off the checksums on which Garage fails, by `uses` and by `clientEnv`", () => {
+    const off = {
+      AWS_REQUEST_CHECKSUM_CALCULATION: "WHEN_REQUIRED",
+      AWS_RESPONSE_CHECKSUM_VALIDATION: "WHEN_REQUIRED",
+    };
+    const media = (on: Cluster) => on.addGarage("files").addBucket("media");
+    expect(client((on) => ({ uses: { S3_URL: media(on) } })).secrets).toMatchObject(off);
+    expect(client((on) => ({ env: media(on).clientEnv() })).env).toMatchObject(off);
   });
 
   it("refuses a second source of such a variable", () => {
