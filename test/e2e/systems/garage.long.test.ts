@@ -154,9 +154,10 @@ it("refuses another number of members, and its advice moves the uploads", async 
   expect(text.replaceAll(/\s+/g, " ")).toContain('members: 1 and restoreFrom: { volume: "files" }');
   await deploy("small", { members: 1, restoreFrom: { volume: "files" } }, (cluster) => {
     const stage = cluster.scope("staging");
-    const small = { isolated: true, size: "256MiB", backup: false } as const;
+    const small = { isolated: true, size: "2GiB", backup: false } as const;
+    const refreshFrom = { volume: "small", scrub: ["remove-objects", "media/logo"] };
     // This plan also removes a Garage, whose place this one could be meant to take.
-    const garage = stage.addGarage("files", { ...small, startEmpty: true });
+    const garage = stage.addGarage("files", { ...small, startEmpty: true, refreshFrom });
     const media = garage.addBucket("media", { domains: ["media.staging.test"] });
     const app = { image: place.image(images.app), port: 8000, domains: ["staging.test"] };
     stage.addService("web", { ...app, uses: { S3_URL: media } });
@@ -178,4 +179,13 @@ it("keeps an isolated Garage of another scope apart", async () => {
     "open\n",
     "closed\n",
   ]);
+});
+
+it("refreshes that Garage, whose own key then opens all but the scrubbed uploads", async () => {
+  await covey("run", "backup-small");
+  await covey.with({ deadlineMs: 600_000 })("volumes", "refresh", "--scope", "staging");
+  const tester = new Uploader(() => sitesOf("staging.test"));
+  const kept = new Map([...backedUp].filter(([name]) => name !== "logo"));
+  expect(await waitFor("the uploads", patience, () => tester.lost(kept))).toEqual([]);
+  expect((await tester.ask("GET", "logo")).status).toBe(404);
 });
