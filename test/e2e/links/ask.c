@@ -1,4 +1,5 @@
 /* `ask tcp|udp HOST PORT` prints an answer of probe.go. The C library resolves HOST. */
+#define _POSIX_C_SOURCE 200809L
 #include <netdb.h>
 #include <stdio.h>
 #include <string.h>
