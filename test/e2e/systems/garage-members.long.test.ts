@@ -51,6 +51,26 @@ it("begins new data only with all three members, and takes each kind of upload",
   expect(await user.lost()).toEqual([]);
 });
 
+it("makes next to no call with the costly token while it is at rest", async () => {
+  const script = `import garage; print(garage.exchange(garage.AdminConnection("garage", timeout=30), "/metrics", None, "").decode())`;
+  const counts = async (): Promise<{ free: number; costly: number }> => {
+    const { stdout } = await garage.exec(0, "env", "PYTHONPATH=/program", "python3", "-Bc", script);
+    const sum = { free: 0, costly: 0 };
+    const lines = stdout.matchAll(/^api_admin_request_counter{api_endpoint="(.+)"} (\d+)/gm);
+    for (const [, call, count] of lines)
+      if (call !== "/metrics") sum[call === "/health" ? "free" : "costly"] += Number(count);
+    return sum;
+  };
+  const before = await counts();
+  const after = await waitFor("ten looks", patience, async () => {
+    const now = await counts();
+    return now.free >= before.free + 20 && now;
+  });
+  expect(before.costly).toBeGreaterThan(0);
+  // Only the keeper's order is checked again, twice a minute.
+  expect(after.costly - before.costly).toBeLessThanOrEqual(3);
+});
+
 it("shows objects under a domain only while the bucket has it", async () => {
   await user.upload(70_000, "logo");
   const visit = (domain: string) => ask(garage.web(1, domain), "GET", "/logo");

@@ -1,11 +1,16 @@
 """Sets up a bucket with its keys and domains, as its keeper asks."""
 
 import hashlib
+import time
 
 from garage import LINE, Refusal, admin
 
 KEY_NAME = "covey"
 RIGHTS = ("read", "write", "owner")
+CHECK_AGAIN_S = 30
+
+# For each bucket: the last order with its `has_room`, and when it was carried out.
+done = {}
 
 
 def id_of(secret):
@@ -23,6 +28,15 @@ def find(alias):
 
 
 def declare(order, has_room):
+    """A keeper repeats its order every two seconds, so that it soon hears of a restore."""
+    last, at = done.get(order["name"], (None, 0))
+    if order["line"] != LINE or last != (order, has_room) or time.monotonic() > at + CHECK_AGAIN_S:
+        carry_out(order, has_room)
+        done[order["name"]] = (order, has_room), time.monotonic()
+    return LINE
+
+
+def carry_out(order, has_room):
     found = find(order["name"])
     bucket = found or admin("CreateBucket", {"globalAlias": order["name"]})
     wanted = {id_of(secret): secret for secret in order["secrets"]}
@@ -39,7 +53,6 @@ def declare(order, has_room):
             if keys[key]["name"] == KEY_NAME:
                 grant(bucket, key, keys[key], dict.fromkeys(RIGHTS, False))
         publish(bucket, order["domains"])
-    return LINE
 
 
 def import_key(key, secret):

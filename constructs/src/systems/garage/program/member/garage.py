@@ -72,8 +72,20 @@ class AdminConnection(http.client.HTTPConnection):
 
 
 def admin(call, body=None, **query):
+    """Garage checks the token by Argon2, which takes 20 ms of a core. So a member at rest makes hardly any call."""
     path = f"/v2/{call}?{urlencode(query)}"
     return json.loads(exchange(AdminConnection("garage", timeout=30), path, body, f"Bearer {token('admin')}"))
+
+
+def health():
+    """`healthy`, `degraded`, or `unavailable` without a quorum. This question needs no token."""
+    try:
+        text = exchange(AdminConnection("garage", timeout=30), "/health", None, "")
+    except Refusal as refusal:
+        if refusal.status != 503:
+            raise
+        return "unavailable"
+    return "healthy" if b"fully operational" in text else "degraded"
 
 
 def repair(kind, member=MEMBER):

@@ -23,15 +23,18 @@ from garage import FAILURES, IDS, MEMBER, MEMBERS, admin
 NOT_STARTED = (FileNotFoundError, ConnectionRefusedError)
 
 caught_up = threading.Event()
+has_layout = threading.Event()
 # Only the thread of `look` replaces these.
 waits_for = "its start"
 others = {}
 
 
 def state():
+    if not has_layout.is_set() and admin("GetClusterLayout")["version"] > 0:
+        has_layout.set()
     return {
         "complete": garage.read_record()["complete"],
-        "hasLayout": admin("GetClusterLayout")["version"] > 0,
+        "hasLayout": has_layout.is_set(),
         "hasRoom": space.has_room(),
     }
 
@@ -43,7 +46,8 @@ def look():
     others = peers.states()
     # A member that dies at this moment must not take this one out of service.
     with suppress(*FAILURES):
-        connect()
+        if others and garage.health() != "healthy":
+            connect()
     are_all_here = len(others) == MEMBERS - 1
     if MEMBER == 0 and are_all_here and not any(one["complete"] for one in (own, *others.values())):
         garage.note(complete=True)
@@ -51,7 +55,7 @@ def look():
         # A power cut may also have torn the file of the layout in all members.
         if record["alone"] or (are_all_here and not any(one["hasLayout"] for one in others.values())):
             garage.create_layout()
-    has_quorum = admin("GetClusterHealth")["status"] != "unavailable"
+    has_quorum = garage.health() != "unavailable"
     if record["alone"] and (MEMBERS == 1 or any(one["complete"] for one in others.values())) and has_quorum:
         # This deletes the blocks of uploads that came after the backup's copy of the database.
         garage.repair("blocks")
@@ -92,7 +96,7 @@ def catch_up():
     told = None
     while not caught_up.is_set():
         try:
-            if admin("GetClusterHealth")["status"] != "unavailable":
+            if garage.health() != "unavailable":
                 peers.catch_up()
                 garage.note(complete=True)
                 caught_up.set()
