@@ -1,6 +1,6 @@
 import { withoutTerminalCodes } from "../../../model/terminal-codes";
 import type { KeptLine, LogQuestion } from "../../../ports/log-search";
-import { headBytes } from "../copy-lines";
+import { headBytes, newline } from "../copy-lines";
 
 export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "stream"> {
   /** Times in the form of the lines'. */
@@ -9,39 +9,29 @@ export interface LineFilter extends Pick<LogQuestion, "grep" | "ignoreCase" | "s
 }
 
 const timeLength = headBytes - " stdout F ".length;
+const pieceBytes = 32 * 1024;
+const escape = 0x1b;
 
 /**
- * The text of one file, in which an offset names the line that begins there. The text is searched as
- * a whole and for no pattern, so the time depends only on its length.
+ * The text of one file, in which an offset names the line that begins there. The text is searched in
+ * pieces of many lines and for no pattern, so the time depends only on its length.
  */
 export class FileText {
   /** The oldest first. */
   readonly matches = new Set<number>();
-  private readonly text: string;
-  private readonly encoding: "latin1" | "utf8";
+  private readonly data: Buffer;
 
   constructor(data: Buffer, filter: LineFilter) {
-    const { grep = "", ignoreCase = false } = filter;
-    const isAscii = Buffer.byteLength(grep) === grep.length;
-    // Decoding takes longer than searching, and only the case of letters beyond ASCII needs it.
-    this.encoding = ignoreCase && !isAscii ? "utf8" : "latin1";
-    this.text = data.toString(this.encoding, 0, data.lastIndexOf("\n") + 1);
-    const read = isAscii ? String : unescaper(grep, this.encoding);
-    const wanted = read(Buffer.from(grep).toString(this.encoding));
-    // People search for what they see, which may span a change of colour.
-    const seen = grep ? read(withoutTerminalCodes(this.text)) : this.text;
-    const found = ignoreCase ? linesWith(folded(seen), folded(wanted)) : linesWith(seen, wanted);
-    this.choose(seen.length === this.text.length ? found : this.sameLines(seen, found), filter);
+    this.data = data.subarray(0, data.lastIndexOf(newline) + 1);
+    this.choose(this.search(filter), filter);
   }
 
   timeAt(offset: number): string {
-    return this.text.slice(offset, offset + timeLength);
+    return this.data.toString("latin1", offset, offset + timeLength);
   }
 
   lineAt(offset: number): KeptLine {
-    // A slice would keep the whole text in memory.
-    const own = this.text.slice(offset, this.text.indexOf("\n", offset));
-    const line = Buffer.from(own, this.encoding).toString();
+    const line = this.data.toString("utf8", offset, this.after(offset) - 1);
     return {
       time: line.slice(0, timeLength),
       stream: this.streamAt(offset),
@@ -52,23 +42,58 @@ export class FileText {
 
   /** The lines after or before this one, the nearest first. Without one, all lines in that order. */
   *walk(step: 1 | -1, from?: number): Generator<number> {
-    const { text } = this;
-    const next = (at: number): number => text.indexOf("\n", at) + 1;
+    const { data } = this;
     if (step === 1)
-      for (let at = from === undefined ? 0 : next(from); at < text.length; at = next(at)) yield at;
+      for (
+        let at = from === undefined ? 0 : this.after(from);
+        at < data.length;
+        at = this.after(at)
+      )
+        yield at;
     else
-      for (let at = from ?? text.length; at > 1;) yield (at = text.lastIndexOf("\n", at - 2) + 1);
+      for (let at = from ?? data.length; at > 1;)
+        yield (at = data.lastIndexOf(newline, at - 2) + 1);
+  }
+
+  /** The next line's offset. */
+  private after(offset: number): number {
+    return this.data.indexOf(newline, offset) + 1;
   }
 
   private streamAt(offset: number): KeptLine["stream"] {
-    return this.text.startsWith("stdout", offset + timeLength + 1) ? "stdout" : "stderr";
+    const from = offset + timeLength + 1;
+    return this.data.toString("latin1", from, from + "stdout".length) === "stdout"
+      ? "stdout"
+      : "stderr";
   }
 
-  /** Translates rising offsets from a text with shorter lines. */
-  private *sameLines(other: string, offsets: Iterable<number>): Generator<number> {
-    let [own, at] = [0, 0];
+  private *search({ grep = "", ignoreCase = false }: LineFilter): Generator<number> {
+    const { data } = this;
+    const bytes = Buffer.from(grep);
+    const isAscii = bytes.length === grep.length;
+    // Decoding takes longer than searching, and only the case of letters beyond ASCII needs it.
+    const encoding = ignoreCase && !isAscii ? "utf8" : "latin1";
+    const read = isAscii ? String : unescaper(grep, encoding);
+    const fold = ignoreCase ? folded : String;
+    const wanted = fold(read(bytes.toString(encoding)));
+    for (let begin = 0, end; begin < data.length; begin = end) {
+      end = this.after(Math.min(begin + pieceBytes, data.length - 1));
+      if (isAscii && !mayHave(data.subarray(begin, end), bytes, ignoreCase)) continue;
+      const text = data.toString(encoding, begin, end);
+      // People search for what they see, which may span a change of colour.
+      const seen = grep ? read(withoutTerminalCodes(text)) : text;
+      const found = linesWith(fold(seen), wanted);
+      yield* seen.length === end - begin
+        ? found.map((offset) => begin + offset)
+        : this.sameLines(begin, seen, found);
+    }
+  }
+
+  /** Translates rising offsets from a text with shorter lines, which begins with the line at `own`. */
+  private *sameLines(own: number, other: string, offsets: Iterable<number>): Generator<number> {
+    let at = 0;
     for (const offset of offsets) {
-      for (; at < offset; at = other.indexOf("\n", at) + 1) own = this.text.indexOf("\n", own) + 1;
+      for (; at < offset; at = other.indexOf("\n", at) + 1) own = this.after(own);
       yield own;
     }
   }
@@ -81,6 +106,32 @@ export class FileText {
         this.matches.add(offset);
     }
   }
+}
+
+/**
+ * Most pieces have no match, and this tells so without a string. The agent's small heap answers many
+ * large strings with full collections, which would triple a search's time.
+ * @param wanted ASCII
+ */
+function mayHave(piece: Buffer, wanted: Buffer, ignoreCase: boolean): boolean {
+  if (piece.includes(escape)) return true;
+  return ignoreCase
+    ? blurred(piece).includes(wanted.map((byte) => byte | caseBit))
+    : piece.includes(wanted);
+}
+
+const caseBit = 0x20;
+/** All searches share it, because new buffers also bring full collections. */
+let words = new Int32Array();
+
+/** Makes both cases of a letter equal, and also some pairs of other signs. It is valid until the next call. */
+function blurred(piece: Buffer): Buffer {
+  const count = Math.ceil(piece.length / 4);
+  if (words.length < count) words = new Int32Array(count);
+  const bytes = Buffer.from(words.buffer, 0, piece.length);
+  bytes.set(piece);
+  for (let at = 0; at < count; at++) words[at] = (words[at] ?? 0) | (caseBit * 0x01010101);
+  return bytes;
 }
 
 function* linesWith(text: string, wanted: string): Generator<number> {
