@@ -22,6 +22,18 @@ it.each([
   }
 });
 
+it("does not warn of a database's keeper, whose network nobody can choose", async () => {
+  const { cluster, config, terraform } = await aService();
+  cluster.status = { network: { isolation: "scopes" } };
+  try {
+    const content = { kind: "database", name: "shop", within: "db", start_empty: null };
+    const { diagnostics } = await terraform.plan({ ...config, network: "bridge", content });
+    expect(diagnostics).toEqual([]);
+  } finally {
+    await cluster.close();
+  }
+});
+
 it("asks for the cluster's isolation once for all new services of a plan", async () => {
   const { cluster, config, terraform } = await aService();
   try {

@@ -35,8 +35,9 @@ export async function warnOfLostIsolation(
   plan: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
-  const { name, network } = plan;
-  if (isUnknown(name) || isUnknown(network) || network === "cluster") return;
+  const { name, network, content } = plan;
+  // The keeper of a database or a bucket runs only Covey's program, and no prop chooses its network.
+  if (isUnknown(name) || isUnknown(network) || network === "cluster" || content) return;
   if (prior?.network === "cluster")
     context.diagnostics.warn(
       "A service leaves the cluster network",
