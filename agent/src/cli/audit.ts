@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import type { AuditEntry, AuditView } from "../contract/audit";
 import type { ApiClient, CallOptions } from "../contract/index";
-import { pointInTime } from "./flag-values";
+import { pastTime, pointInTime } from "./flag-values";
 import type { Question } from "./question";
 import { UsageError } from "./usage-error";
 import { printable } from "./table";
@@ -24,7 +24,7 @@ const laterPageMs = 30_000;
 export function addAuditOptions(command: Command): Command {
   const causes = ["principal", "token", "cluster"];
   return command
-    .option("--since <time>", "from this time on: 2h, 30d, 2026-03-01T12:00:00Z", pointInTime)
+    .option("--since <time>", "from this time on: 2h, 30d, 2026-03-01T12:00:00Z", pastTime)
     .option("--until <time>", "before this time", pointInTime)
     .option("--by <principal>", "only what this principal did")
     .addOption(new Option("--cause <cause>", "only what has this cause").choices(causes))

@@ -6,7 +6,7 @@ import { someOf } from "../../test/share";
 import { compatCommands } from "../compat/commands";
 import { readMoment } from "../contract/text/moments";
 import { registerCommands } from "./commands";
-import { amounts, durationOption, pointInTime } from "./flag-values";
+import { amounts, durationOption, pastTime, pointInTime } from "./flag-values";
 
 const runs = { numRuns: someOf(5000) };
 const nowMs = Date.parse("2027-03-05T18:00:00Z");
@@ -97,6 +97,15 @@ it("names the limit of a time in a form that the flag takes", () => {
 it("takes a date alone for that day in UTC, in which the answers show their times", () => {
   expect(pointInTime("2026-03-01")).toBe("2026-03-01T00:00:00.000Z");
   expect(pointInTime("2026-03-01 14:05")).toBe(new Date(2026, 2, 1, 14, 5).toISOString());
+});
+
+it("refuses a beginning in the future, and takes the form that it advises", () => {
+  const now = jest.spyOn(Date, "now").mockReturnValue(new Date(2027, 2, 5, 6, 50).getTime());
+  for (const text of ["23:00", "2222-01-01"])
+    expect(() => pastTime(text)).toThrow(/in the future .* as in "2027-03-04 23:00"/);
+  expect(pastTime("2027-03-04 23:00")).toBe(new Date(2027, 2, 4, 23).toISOString());
+  for (const text of ["now", "06:52"]) expect(pastTime(text)).toBe(pointInTime(text));
+  now.mockRestore();
 });
 
 it("takes amounts by the names of the API, too", () => {

@@ -1,5 +1,6 @@
 /** Reads the values of flags that are times and sizes, by the grammar that props have. */
 import { InvalidArgumentError, Option } from "commander";
+import { localTime } from "../contract/index";
 import { readMoment } from "../contract/text/moments";
 import { readDuration, type Reading, readSize } from "../model/amounts";
 
@@ -25,8 +26,25 @@ export function durationOption(
 export function pointInTime(text: string): string {
   // The answers show UTC, so the export of a month has exactly the entries with that month's dates.
   const isWholeDay = /^\s*\d{4}-\d\d-\d\d\s*$/.test(text);
-  const timeZone = isWholeDay ? "UTC" : Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const timeZone = isWholeDay ? "UTC" : ownZone();
   return new Date(valueOf(readMoment(text, { nowMs: Date.now(), timeZone }), text)).toISOString();
+}
+
+/** The cluster's clock may be ahead of this machine's. */
+const skewMs = 300_000;
+
+/** The beginning of a period. One in the future would give an empty answer that looks true. */
+export function pastTime(text: string): string {
+  const time = pointInTime(text);
+  if (Date.parse(time) <= Date.now() + skewMs) return time;
+  const yesterday = localTime(Date.now() - 86_400_000, ownZone()).slice(0, "2026-03-01".length);
+  throw new InvalidArgumentError(
+    `It is ${JSON.stringify(text)}, which is in the future (${time}). For yesterday, write the day too, as in "${yesterday} 23:00".`,
+  );
+}
+
+function ownZone(): string {
+  return Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
 const sizeKinds = new Map([

@@ -10,7 +10,7 @@ import {
 import { momentExamples } from "../contract/text/moments";
 import { servicePattern } from "../model/task/task-names";
 import { endedSince } from "./ended-instances";
-import { pointInTime } from "./flag-values";
+import { pastTime, pointInTime } from "./flag-values";
 import { runLogs } from "./jobs/run-logs";
 import { LogPages, searchLogs, type SearchOptions, subjectOf } from "./log-search";
 import { SeveralTasks, withTask } from "./one-task";
@@ -34,7 +34,7 @@ export function addLogsOptions(command: Command): Command {
   return addScopeOption(command, "all services of this scope, or its service or job of that name")
     .option("-f, --follow", "keep showing new output until the task ends")
     .option("--tail <lines>", "only the last lines", lines)
-    .option("--since <time>", `only output since then: ${momentExamples}`, pointInTime)
+    .option("--since <time>", `only output since then: ${momentExamples}`, pastTime)
     .option("--until <time>", "only output before then, in the forms of --since", pointInTime)
     .option(
       "--grep <text>",
