@@ -51,7 +51,7 @@ describe("without a word about it, the cluster is found", () => {
         [file]: line.state("other", nowhere),
         [`${root}/.terraform/environment`]: "staging",
       };
-      expect((await line.run("status")).code).toBe(2);
+      expect((await line.run("status")).error).toContain("of the selected workspace 'staging'");
       line.files[`${root}/terraform.tfstate.d/staging/terraform.tfstate`] = line.state("demo");
       expect((await line.run("status")).out).toContain("CLUSTER  demo");
     },

@@ -1,8 +1,8 @@
 import type { ClusterPlace } from "./cluster-place";
-import { Look } from "./look";
+import { Look, upwards } from "./look";
 import { LostStateError, lostStates } from "./lost-state";
 import { machineClusters, nodesFolder } from "./machine-clusters";
-import { isInProject, projectClusters } from "./project-clusters";
+import { isInProject, otherWorkspaces, projectClusters } from "./project-clusters";
 import { table } from "./table";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -28,8 +28,10 @@ export function findCluster(name: string | undefined, terminal: Terminal): Found
   if (meant.length > 1) throw several(name, meant);
   if (meant.length === 0 && lost.length > 0) throw new LostStateError(lost.join("\n"));
   warnOf(lost, terminal);
+  const [other] = upwards(terminal.folder).flatMap((folder) => otherWorkspaces(folder, look));
+  const ofWorkspace = other ? ` (of the selected workspace '${other.workspace}')` : "";
   const looked = [
-    `Terraform's state in ${terminal.folder} and the folders above it`,
+    `Terraform's state${ofWorkspace} in ${terminal.folder} and the folders above it`,
     isSettled
       ? "in a project, a cluster of this machine is used only with --cluster NAME"
       : `the nodes on this machine in ${nodesFolder}`,

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { hostsInState, machinesInState } from "../client/index";
+import type { StatePlace } from "../lib/files/index";
 import type { ClusterPlace } from "./cluster-place";
 import { parseObject, upwards, type Look } from "./look";
 import type { Terminal } from "./terminal";
@@ -44,9 +45,7 @@ export function isInProject({ folder }: Terminal, look: Look): boolean {
 
 /** The default workspace's file is found by its name, because a copied project still notes the original's path. */
 function localClusters(folder: string, look: Look): ClusterPlace[] {
-  const selected = rootsOf(folder, look)
-    .map((root) => look.state(root))
-    .filter(({ workspace }) => workspace !== "default");
+  const selected = otherWorkspaces(folder, look);
   const named = look.names(folder).filter((name) => {
     const found = stateFile.exec(name);
     return found && !selected.some(({ stack }) => stack === found[1]);
@@ -55,6 +54,13 @@ function localClusters(folder: string, look: Look): ClusterPlace[] {
     ...named.map((name) => join(folder, name)),
     ...selected.flatMap(({ file }) => file ?? []),
   ].flatMap((file) => clustersIn(look.text(file), file));
+}
+
+/** The states of the folder whose selected workspace is not the default one. */
+export function otherWorkspaces(folder: string, look: Look): StatePlace[] {
+  return rootsOf(folder, look)
+    .map((root) => look.state(root))
+    .filter(({ workspace }) => workspace !== "default");
 }
 
 function remoteClusters(folder: string, terminal: Terminal, look: Look): ClusterPlace[] {
