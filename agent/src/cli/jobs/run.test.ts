@@ -56,7 +56,7 @@ test("starts a run with arguments and variables, shows its output, and ends as i
   expect(await line.run("run", "ingest", ...words)).toEqual({
     code: 3,
     out: "one\ntwo ü",
-    error: "covey: run r1 of ingest failed: exited with 3\n",
+    error: "\ncovey: run r1 of ingest failed: exited with 3\n",
   });
   expect(line.fake.jobs.calls).toContain(
     'start ingest {"args":["--full","x"],"env":{"DAY":"1=2","FULL":""}}',

@@ -114,6 +114,8 @@ class AttendedRun {
   readonly #name: string;
   /** Resolves when output may be shown: not during a question. */
   #answered: Promise<unknown> = Promise.resolve();
+  /** The output has left a line open where the messages go. */
+  #isAmidLine = false;
 
   constructor(
     private readonly client: ApiClient,
@@ -129,6 +131,7 @@ class AttendedRun {
       streams: screen.isJoined ? ["both"] : ["stdout", "stderr"],
       show: async (stream, data) => {
         await this.#answered;
+        if (stream !== "stdout" && data.length > 0) this.#isAmidLine = data.at(-1) !== 10;
         await screen.show(stream === "stderr" ? "stderr" : "stdout", data);
       },
       tell: (sentence) => this.#tell(sentence),
@@ -185,7 +188,8 @@ class AttendedRun {
   }
 
   #tell(sentence: string): void {
-    this.world.terminal.error(`covey: ${sentence}\n`);
+    this.world.terminal.error(`${this.#isAmidLine ? "\n" : ""}covey: ${sentence}\n`);
+    this.#isAmidLine = false;
   }
 }
 
