@@ -25,6 +25,7 @@ if ! opens; then
     fail 71 "The repository held backups of '$VOLUME' and does not open. Bring it back, or begin a new one with $force."
   fi
   probe init || fail 70 "The repository neither opens nor can be created."
+  echo "That is no fault: the repository did not exist yet, and this run has created it."
 fi
 read_backups
 if expects_backups && [ ! -s /tmp/backups ]; then
