@@ -52,6 +52,8 @@ beforeAll(async () => {
   ];
   await place.up(3, [postgres, restic]);
   image = place.image(postgres);
+  // One deploy starts five PostgreSQLs.
+  place.project.deadlineMs = 900_000;
   place.options = { ...place.options, backup: place.repository(restic) };
 });
 afterAll(() => place.down());
