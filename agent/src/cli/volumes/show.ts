@@ -14,6 +14,7 @@ export function showVolumes(volumes: readonly VolumeView[]): string {
   const rows = volumes.flatMap((volume) =>
     volume.members.map((one) => {
       const { member, state, node, form, storage, usedMiB, problem, full, oldCopies } = one;
+      const isAway = state === "unreachable" || state === "lost";
       return [
         ...[
           nameOf(volume, member),
@@ -27,7 +28,7 @@ export function showVolumes(volumes: readonly VolumeView[]): string {
           usedMiB === undefined ? "-" : `${usedMiB} MiB`,
           standbyCell(one, Date.now()),
           backupWords(volume),
-          cell(problem ?? full ?? otherData(oldCopies)),
+          cell(problem ?? (isAway ? one.summary : full) ?? otherData(oldCopies)),
         ],
       ];
     }),

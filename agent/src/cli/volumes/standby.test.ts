@@ -48,3 +48,8 @@ it("the list has a copy's age, and 'why' its interval", () => {
   expect(showVolumes([files])).toContain("n3, 12 s ago");
   expect(showWhy(files)).toContain(`c1 on n3: 12 s ago; updated every 5 min, because ${slowed}`);
 });
+
+it.each(["unreachable", "lost"] as const)("lists the way out for a volume that is %s", (state) => {
+  const summary = "it waits for node n2: bring that back";
+  expect(showVolumes([volume("files", { state, summary })])).toContain(summary);
+});

@@ -16,7 +16,8 @@ export function RunNow({ job }: { readonly job: LiveJob }): VNode | null {
   const start = async (): Promise<string> => {
     const run = await post<RunView>(v1`/jobs/${name}/runs`);
     navigate(links.run(name, run.id));
-    return volume === undefined ? `a run of ${name} has begun` : `a backup of ${volume} has begun`;
+    // The run may have to wait, for a node or for an earlier run.
+    return `${volume === undefined ? `a run of ${name}` : `a backup of ${volume}`} is requested`;
   };
   if (!runsByHand(job)) return null;
   return volume === undefined ? (

@@ -77,7 +77,7 @@ export function RunPage({ name, id }: RunPageProps): VNode {
 }
 
 function Verdict({ run }: { readonly run: RunView }): VNode | null {
-  if (run.message === "" && !canRetry(run)) return null;
+  if (run.message === "" && run.state !== "waiting" && !canRetry(run)) return null;
   const { tone, label } = runStandings[run.state];
   const retry = canRetry(run) && <Retry job={run.job} run={run} label="Retry from this step" />;
   return (

@@ -11,7 +11,7 @@ interface Props {
 export function Restart({ service: { spec } }: Props): VNode {
   const restart = async (): Promise<string> => {
     await post(v1`/services/${spec.name}/restart`);
-    return `the instances of ${spec.name} are being replaced`;
+    return `a restart of ${spec.name} is requested`;
   };
   return (
     <Action

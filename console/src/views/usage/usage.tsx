@@ -56,7 +56,7 @@ function Charts({ view, deploys }: ChartsProps): VNode {
     () => [...requestSeries(view, nowMs.peek()), ...resourceSeries(view)],
     [view],
   );
-  if (all.length === 0) return <Empty title="Nothing was measured in this time" />;
+  if (all.length === 0) return <Empty title="No node that answers has figures of this time" />;
   return (
     <div class="charts">
       {all.map((series) => (

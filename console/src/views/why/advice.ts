@@ -6,7 +6,8 @@ import { compareNames } from "../../text/words";
 
 export type Refusal = WhyView["refusals"][number];
 
-const comesBack = "Bring the node's agent back, or add another node.";
+const comesBack =
+  "Bring the node's agent back. A task without a volume there can also use a new node.";
 const passes = "Nothing to do. This passes within seconds.";
 
 const waysOut: Readonly<Record<string, string>> = {
@@ -14,7 +15,7 @@ const waysOut: Readonly<Record<string, string>> = {
   constraint: "Loosen the constraints, or add a node that meets them.",
   port: "Leave the host port to Covey, or choose one that is free.",
   platform: "Set the platforms of Image.build, or deploy again.",
-  volume: "A task runs where its volume is. Free that node, or move the volume.",
+  volume: "A task runs where its volume is, so only the reason of that node matters.",
   reserved: "Reserve less of these nodes for other roles, or add a node.",
   "quota-limit": "Raise the limit of the role, or ask for less.",
   "quota-guarantee": "Lower the guarantees of other roles, or add a node.",
