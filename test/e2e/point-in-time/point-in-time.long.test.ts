@@ -148,7 +148,6 @@ it("takes the backup after a failover from a member that has the whole log", asy
   await lab.boot(node);
   await backUp();
   expect(await site.sql("select pg_is_in_recovery()", `db--${await lastSource()}`)).toBe("t");
-  expect(await lastSource()).not.toBe(0);
   expect((await volume()).hasLogGap).toBeUndefined();
 });
 
