@@ -9,9 +9,9 @@ const line = fc
   .tuple(textOf(6), fc.constantFrom(0, 3, 9000, 40_000), textOf(6))
   .map(([begin, padding, end]) => begin + "-".repeat(padding) + end);
 
-it("finds the same lines as a search of each line alone", () => {
+it("finds the same lines as a search of each line alone", async () => {
   const greps = textOf(3).filter((grep) => !grep.includes("\x1b"));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line, { maxLength: 20 }),
       greps,
