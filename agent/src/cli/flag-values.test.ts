@@ -11,7 +11,7 @@ import { amounts, durationOption, pastTime, pointInTime } from "./flag-values";
 const runs = { numRuns: someOf(5000) };
 const nowMs = Date.parse("2027-03-05T18:00:00Z");
 
-/** What people might type: numbers and units, some of them wrong. */
+/** People might type these numbers and units, and some are wrong. */
 const typed = fc
   .array(
     fc.tuple(

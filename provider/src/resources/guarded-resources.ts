@@ -1,4 +1,4 @@
-/** All resources of the provider, and the guards around them in their order. */
+/** Lists the provider's resources, and the guards around them in their order. */
 import type { StateRecovery } from "@covey/agent/contract";
 import type { StatePlace } from "@covey/agent/files";
 import type { Resource } from "../plugin";

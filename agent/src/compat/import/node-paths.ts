@@ -1,4 +1,4 @@
-/** What the importers know about the paths of a machine. */
+/** The importers judge a machine's paths by these rules. */
 
 const ofSystem =
   /^\/(?:$|(?:proc|sys|dev|run|boot|tmp|lib|usr\/(?:src|share\/zoneinfo)|var\/(?:run|log|lib\/docker))(?:\/|$)|etc\/(?:localtime|timezone|hostname|hosts|machine-id|os-release|passwd|group|ssl)\b)|\.sock$/;

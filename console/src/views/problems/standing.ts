@@ -57,7 +57,7 @@ export function inOrderFor(own: Summed, problems: readonly StandingProblem[]): S
   return urgentFirst(problems.toSorted((a, b) => Number(b === same) - Number(a === same)));
 }
 
-/** All that must be said of a thing, the most urgent first. */
+/** Lists a thing's states, the most urgent first. */
 export function standingsOf(
   own: Summed,
   problems: readonly StandingProblem[],

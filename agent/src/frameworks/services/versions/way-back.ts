@@ -4,7 +4,7 @@ import type { ServiceSpec } from "../../../model/service";
 import { withLoginsOf } from "./present-logins";
 import { sameContainers, specVersion, withDomainsOf } from "./version";
 
-/** What the master remembers of a service's versions. */
+/** The master remembers this of a service's versions. */
 export interface Past {
   /** undefined: no version is known to be good. */
   readonly lastGood: string | undefined;

@@ -121,7 +121,7 @@ function mayHave(piece: Buffer, wanted: Buffer, ignoreCase: boolean): boolean {
 }
 
 const caseBit = 0x20;
-/** All searches share it, because new buffers also bring full collections. */
+/** The searches share it, because new buffers also bring full collections. */
 let words = new Int32Array();
 
 /** Makes both cases of a letter equal, and also some pairs of other signs. It is valid until the next call. */
