@@ -15,7 +15,7 @@ const waysOut: Readonly<Record<string, string>> = {
   constraint: "Loosen the constraints, or add a node that meets them.",
   port: "Leave the host port to Covey, or choose one that is free.",
   platform: "Set the platforms of Image.build, or deploy again.",
-  volume: "A task runs where its volume is, so only the reason of that node matters.",
+  volume: "A task runs where its volume is. The page of that volume says what it waits for.",
   reserved: "Reserve less of these nodes for other roles, or add a node.",
   "quota-limit": "Raise the limit of the role, or ask for less.",
   "quota-guarantee": "Lower the guarantees of other roles, or add a node.",
