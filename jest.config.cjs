@@ -76,7 +76,7 @@ module.exports = {
       "provider/test/{plugin,release}/**/*.test.ts",
       "provider/test/*.test.ts",
       "constructs/test/**/*.test.ts",
-      "test/*.test.ts",
+      "test/{,deploy/}*.test.ts",
     ]),
     realProject("integration", [
       "agent/test/docker/**/*.test.ts",

@@ -11,9 +11,10 @@ export class PseudoTerminal {
   readonly #script: ChildProcessWithoutNullStreams;
   #shown = "";
 
-  constructor(words: readonly string[], env: NodeJS.ProcessEnv) {
+  constructor(words: readonly string[], env: NodeJS.ProcessEnv, cwd?: string) {
     const line = `stty cols 101 rows 31; echo "pid $$."; exec covey ${words.map(shellWord).join(" ")}`;
     this.#script = spawn("script", ["-qefc", line, "/dev/null"], {
+      cwd,
       env: { ...projectEnvironment(), SHELL: "/bin/sh", ...env },
     });
     for (const stream of [this.#script.stdout, this.#script.stderr])

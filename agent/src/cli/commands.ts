@@ -12,6 +12,7 @@ import { registerCompletion } from "./completion/completion";
 import { addConnectionOptions, connect, type ConnectionOptions } from "./connection";
 import { durationOption } from "./flag-values";
 import { registerConsole } from "./console";
+import { registerDeploy } from "./deploy/commands";
 import { registerDoctor } from "./doctor/doctor";
 import { comparingClocks } from "./doctor/own-machine";
 import { endedQuestion } from "./ended-instances";
@@ -98,6 +99,7 @@ export function registerCommands(
     add("init [host...]", "make a project here that describes a cluster of these hosts"),
     { terminal, workbench, fail, importCompose: extension.composeImporter(terminal) },
   );
+  registerDeploy(add, world);
   addStatus(add, inquire);
   registerDoctor(add("doctor [node]", "test this machine and the nodes"), world, workbench);
   registerConsole(add("console", "open the web console in a browser, signed in"), world);

@@ -1,10 +1,11 @@
 import { firstLine } from "./jobs/run";
+import type { Screen } from "./screen";
 import { UsageError } from "./usage-error";
 import type { World } from "./world";
 
 /** Asks on the terminal. Throws with the words `otherwise` unless the user says yes. */
 export async function confirm(
-  { terminal, screen }: Pick<World, "terminal" | "screen">,
+  { terminal, screen }: Pick<World, "terminal"> & { screen: Pick<Screen, "input" | "terminal"> },
   question: string,
   otherwise: string,
 ): Promise<void> {

@@ -13,7 +13,7 @@ import {
 } from "../client/index";
 import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
 import { findCluster, warnOf } from "./find-cluster";
-import { durationOption } from "./flag-values";
+import { durationOption, repeated } from "./flag-values";
 import { followVoters } from "./follow-voters";
 import { Look } from "./look";
 import { lostStates } from "./lost-state";
@@ -44,7 +44,7 @@ export function addConnectionOptions(command: Command): Command {
     .option(
       "--api <url>",
       "https://ADDRESS:PORT of any agent; repeatable (COVEY_API, separated by commas)",
-      collect,
+      repeated,
     )
     .option(
       "--token-file <file>",
@@ -264,10 +264,6 @@ function absent(what: string, option: string, variable: string, looked?: string)
   const wayOut = `give ${option} or ${variable}, or --config FILE (COVEY_CONFIG) with the configuration of an agent on this machine`;
   const searched = looked === undefined ? "" : `. No cluster was found in: ${looked}`;
   throw new UsageError(`${what}: ${wayOut}${searched}`);
-}
-
-function collect(url: string, before: readonly string[] | undefined): string[] {
-  return [...(before ?? []), url];
 }
 
 function splitList(text: string | undefined): string[] | undefined {

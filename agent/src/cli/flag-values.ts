@@ -68,3 +68,8 @@ function valueOf(reading: Reading, text: string, name = "It"): number {
   if ("value" in reading) return reading.value;
   throw new InvalidArgumentError(`${name} is ${JSON.stringify(text)}, ${reading.flaw}.`);
 }
+
+/** Collects the values of a flag that may be given several times. */
+export function repeated(value: string, before: readonly string[] = []): string[] {
+  return [...before, value];
+}

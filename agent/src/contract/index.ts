@@ -240,8 +240,9 @@ export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./s
 export { rebuildFileName } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
 export { mayBelongTo, noteIn, recoveringVariable, recoverStateCommand } from "./state-recovery";
-export { writesDockerVolume } from "../model/task/image-folders";
 export { leastServers, survivalFields } from "../model/survival";
 export { breachSentence, thingKey, thingTitle } from "./text/effect-words";
-export { footprints } from "./what-if";
+export { attributeName, inputOfAttributes, type SnakeCase, snakeCase } from "./attributes";
+export { oneOnEachNode, plannedChanges } from "./planned-changes";
+export { endsFirst, howReplaced, nothingRestarts } from "./text/replacement-words";
 export type { Breach, PlannedChangesInput } from "./what-if";

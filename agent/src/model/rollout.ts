@@ -1,4 +1,4 @@
-import type { ServiceSpec } from "./service";
+import type { ServiceInput, ServiceSpec } from "./service";
 import { usualStartMs } from "./task/health";
 
 type Paced = Pick<ServiceSpec, "update" | "health">;
@@ -8,7 +8,7 @@ const atOncePart = 1 / 4;
 const usualWatchMs = 60_000;
 
 /** How many of the wanted instances are replaced at a time. */
-export function atOnceOf({ update }: Paced, wanted: number): number {
+export function atOnceOf({ update }: Pick<ServiceInput, "update">, wanted: number): number {
   return update?.atOnce ?? Math.max(1, Math.ceil(wanted * atOncePart));
 }
 

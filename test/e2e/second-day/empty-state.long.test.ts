@@ -3,16 +3,13 @@
  * command from the refusal mends it: local and remote, with a stale lock, for a stack without a
  * cluster of its own, and in a first deploy.
  */
-import { once } from "node:events";
 import * as fs from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { text as textOf } from "node:stream/consumers";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { run } from "../../../scripts/command";
 import { coveyCli } from "../../../scripts/covey";
 import { projectEnvironment } from "../../../scripts/project-environment";
+import { HttpBackend } from "../http-backend";
 import { OneNode } from "../one-node";
 import { expectDone, TerraformProject } from "../terraform-project";
 
@@ -49,33 +46,10 @@ function interrupt(project: TerraformProject, bytes = 0): void {
   fs.writeFileSync(join(project.dir, ".terraform.tfstate.lock.info"), '{"ID":"stale"}');
 }
 
-/** Terraform's backend `http`, whose lock outlives its holder. */
-class Backend {
-  state = "";
-  lock: string | undefined;
-  readonly server = createServer((request, response) => {
-    void textOf(request).then((body) => {
-      const { method } = request;
-      if (method === "LOCK" && this.lock) return response.writeHead(423).end(this.lock);
-      if (method === "LOCK") this.lock = body;
-      if (method === "UNLOCK") this.lock = undefined;
-      if (method === "POST") this.state = body;
-      return response.end(method === "GET" ? this.state : "");
-    });
-  });
-
-  async settings(): Promise<object> {
-    await once(this.server.listen(0, "127.0.0.1"), "listening");
-    const address = `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
-    const http = { address, lock_address: address, unlock_address: address };
-    return { required_providers: { covey: { source: "covey/covey" } }, backend: { http } };
-  }
-}
-
 describeWith("docker", dockerProbe, "an empty state", () => {
   const node = new OneNode("empty-state", "10.214.65.11");
   const [project, guest] = [new TerraformProject(), new TerraformProject()];
-  const backend = new Backend();
+  const backend = new HttpBackend();
   const inCluster = { cluster: "${covey_cluster.c.access_key}", depends_on: ["covey_node.n1"] };
   const write = (roles: readonly string[], more?: Record<string, unknown>): void =>
     project.write(
@@ -129,7 +103,9 @@ describeWith("docker", dockerProbe, "an empty state", () => {
   });
 
   it("comes back in a remote backend, after the printed command has removed an unknown holder's lock", async () => {
-    write(["kept", "added"], { terraform: await backend.settings() });
+    const providers = { covey: { source: "covey/covey" } };
+    const http = await backend.settings();
+    write(["kept", "added"], { terraform: { required_providers: providers, backend: { http } } });
     expectDone(await project.terraform("init", "-force-copy"));
     const { resources, ...rest } = JSON.parse(backend.state) as { resources: { type: string }[] };
     const others = resources.filter(({ type }) => type === "terraform_data");

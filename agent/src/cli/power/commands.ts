@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { errorMessage } from "../../contract/index";
 import { addConnectionOptions } from "../connection";
-import { durationOption } from "../flag-values";
+import { durationOption, repeated } from "../flag-values";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
 import { type SiteOptions, withSite } from "./real-site";
@@ -27,11 +27,7 @@ export function registerPower(add: (name: string, text: string) => Command, worl
         preset: "1m",
       }),
     )
-    .option(
-      "--ignore <name>",
-      "do not wait for this service, volume or node; repeatable",
-      collected,
-    )
+    .option("--ignore <name>", "do not wait for this service, volume or node; repeatable", repeated)
     .option(
       "--update",
       "upgrade each machine's packages while it is drained, and test it after its boot",
@@ -45,14 +41,10 @@ export function registerPower(add: (name: string, text: string) => Command, worl
   withOptions(
     add("shutdown", "stop all tasks, users before their storage, and switch all machines off"),
   )
-    .option("--ignore <node>", "leave out this node, which is down; repeatable", collected)
+    .option("--ignore <node>", "leave out this node, which is down; repeatable", repeated)
     .action((options: PowerOptions) =>
       run(options, world, (site) => shutdown(site, options.ignore)),
     );
-}
-
-function collected(name: string, before?: string[]): string[] {
-  return [...(before ?? []), name];
 }
 
 function withOptions(command: Command): Command {

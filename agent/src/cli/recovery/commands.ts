@@ -1,21 +1,15 @@
 import type { Command } from "commander";
-import { errorMessage } from "../../model/error-message";
-import { UsageError } from "../usage-error";
+import { addVariableOptions, endAfter } from "../terraform/command";
 import type { World } from "../world";
 import type { RecoveryOptions } from "./recovery";
 
 /** `covey recover-state` and `covey rebuild`, which run Terraform in the user's project. */
 export function registerRecovery(add: (name: string, text: string) => Command, world: World): void {
-  const run = async (sources: readonly string[], options: RecoveryOptions): Promise<void> => {
-    const { terminal } = world;
-    try {
-      const { recover } = await import("./recovery.js");
-      await recover(sources, options, world);
-    } catch (error) {
-      terminal.error(`covey: ${errorMessage(error)}\n`);
-      terminal.exit(error instanceof UsageError ? 2 : 1);
-    }
-  };
+  const run = (sources: readonly string[], options: RecoveryOptions): Promise<void> =>
+    endAfter(world.terminal, async () => {
+      await (await import("./recovery.js")).recover(sources, options, world);
+      return 0;
+    });
   withOptions(
     add(
       "recover-state [file...]",
@@ -31,8 +25,7 @@ export function registerRecovery(add: (name: string, text: string) => Command, w
 }
 
 function withOptions(command: Command): Command {
-  return command
+  return addVariableOptions(command)
     .option("--backup <id>", "take this backup from the program's repository, or 'latest'")
-    .option("--stack <name>", "the stack, where the program has several")
-    .option("--var-file <file>", "a file with values of Terraform's variables");
+    .option("--stack <name>", "the stack, where the program has several");
 }

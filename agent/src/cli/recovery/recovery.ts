@@ -1,20 +1,22 @@
 /** The steps of `covey recover-state` and `covey rebuild`. The state alone says which are done. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { hostOfNode } from "../../client/index";
 import { type ApiClient, type StateRecovery, recoveryFileName } from "../../contract/index";
 import { rebuildFileName } from "../../contract/state-recovery";
 import { replaceFileSync } from "../../lib/files/index";
 import { errorMessage } from "../../model/error-message";
-import { removing, withBackupFolder } from "../backup/file";
+import { withBackupFolder } from "../backup/file";
 import { restoreFolder, type RestoreOptions } from "../backup/restore";
 import { clientOf, routeOf } from "../connection";
 import { clustersIn } from "../project-clusters";
+import { Interrupted } from "../terraform/command";
+import { type Stack, stacksOfProject, type VariableOptions } from "../terraform/project";
+import { Terraform, withScratch } from "../terraform/terraform";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
 import { decoded, type Key, keyOfBackup, readKey } from "./keys";
-import { openProject, type Project, type ProjectOptions } from "./project";
+import { type Change, RecoveryPlans, type Resource } from "./plans";
 import { beyondRecovery, emptyIfCutOff, placeOf, recoveryFileOf, stateBefore } from "./remains";
 import { fetchBackup, type Repository } from "./repository";
 import {
@@ -28,9 +30,9 @@ import {
   strayClusters,
   takeOver,
 } from "./take-over";
-import { type Change, type Resource, Terraform } from "./terraform";
 
-export interface RecoveryOptions extends ProjectOptions, RestoreOptions {
+export interface RecoveryOptions extends VariableOptions, RestoreOptions {
+  readonly stack?: string;
   /** The id of a backup in the program's repository. */
   readonly backup?: string;
 }
@@ -52,57 +54,71 @@ export async function recover(
   if (options.isRebuild && !options.yes && !world.screen.terminal)
     throw new UsageError("there is no terminal on which to confirm the restore: add --yes");
   const paths = files.map((file) => resolve(world.terminal.folder, file));
-  const scratch = mkdtempSync(join(tmpdir(), "covey-recovery-"));
-  const start = async (): Promise<Recovery> => {
+  const start = async (scratch: string): Promise<Recovery> => {
     const { terminal } = world;
-    const project = openProject(terminal, options);
+    terminal.error("covey: running the program\n");
+    const project = namedStack(stacksOfProject(terminal, options), options.stack);
     const aside = await emptyIfCutOff(project, placeOf(project, terminal));
     if (aside !== undefined)
       terminal.error(`covey: the state was cut off, and is kept as ${aside}\n`);
-    return new Recovery(world, options, project, scratch);
+    return new Recovery(world, options, project, scratch).withPlan();
   };
-  await removing(scratch, async () => {
+  await withScratch(async (scratch) => {
     const [path] = paths;
     if (!options.isRebuild) {
       const keys = await Promise.all(paths.map((one) => readKey(one, world)));
-      await (await start()).recoverState(keys);
-    } else if (path === undefined) await (await start()).rebuild();
-    else await withBackupFolder(path, world, async (folder) => (await start()).rebuild(folder));
+      await (await start(scratch)).recoverState(keys);
+    } else if (path === undefined) await (await start(scratch)).rebuild();
+    else
+      await withBackupFolder(path, world, async (folder) => (await start(scratch)).rebuild(folder));
   });
 }
 
+function namedStack(stacks: readonly Stack[], name: string | undefined): Stack {
+  const [one, other] = stacks.filter((stack) => stack.name === (name ?? stack.name));
+  if (one && !other) return one;
+  const names = stacks.map((stack) => stack.name).join(", ");
+  throw new UsageError(`name one of the program's stacks by --stack: ${names}`);
+}
+
 class Recovery {
-  readonly #project: Project;
+  readonly #project: Stack;
   readonly #terraform: Terraform;
+  readonly #plans: RecoveryPlans;
   /** The program's resources with their values, and what the state had of them at the start. */
-  #plan: readonly Change[];
+  #plan: readonly Change[] = [];
 
   constructor(
     private readonly world: World,
     private readonly options: RecoveryOptions,
-    project: Project,
+    project: Stack,
     private readonly scratch: string,
   ) {
     this.#project = project;
-    this.#terraform = new Terraform(this.#project, world.terminal.env, scratch);
-    this.#terraform.init();
-    this.#plan = this.#terraform.plan();
+    this.#terraform = new Terraform(this.#project, world.terminal, scratch);
+    this.#plans = new RecoveryPlans(this.#terraform);
+  }
+
+  async withPlan(): Promise<this> {
+    this.#plan = await this.#plans.plan();
+    return this;
   }
 
   async recoverState(given: readonly Key[]): Promise<void> {
     const former = stateBefore(placeOf(this.#project, this.world.terminal));
     const keys = given.length > 0 ? given : await this.#findKeys(former);
-    this.#dropStrays(keys);
-    if (former !== undefined) this.#keepFrom(former);
+    await this.#dropStrays(keys);
+    if (former !== undefined) await this.#keepFrom(former);
     try {
-      this.#finish(keys);
+      await this.#finish(keys);
     } catch (error) {
-      if (error instanceof UsageError || !keys.some((one) => one.isUnfinished)) throw error;
+      if (error instanceof UsageError || error instanceof Interrupted) throw error;
+      if (!keys.some((one) => one.isUnfinished)) throw error;
       this.#tell(errorMessage(error).replace(/^.*\n/, ""));
       this.#tell(
         "the first deploy has not finished, so the next deploy creates the cluster's work",
       );
-      this.#finish(keys, true);
+      await this.#finish(keys, true);
     }
   }
 
@@ -112,7 +128,7 @@ class Recovery {
       throw new UsageError(
         `the backup is of cluster '${key.cluster}', so the stack must have that cluster and no other`,
       );
-    this.#dropStrays([key]);
+    await this.#dropStrays([key]);
     const { folder: home } = placeOf(this.#project, this.world.terminal);
     const unfinished = join(home, rebuildFileName(key.cluster));
     if (this.#plan.some((one) => isOfCovey(one) && !isMachine(one) && !isNew(one))) {
@@ -121,27 +137,27 @@ class Recovery {
     } else {
       this.#tell("installing the nodes");
       replaceFileSync(unfinished, "'covey rebuild' has not finished: run it again.\n");
-      this.#tell(...takeOver(this.#terraform, this.#recovery([key], true), isMachine));
+      this.#tell(...(await takeOver(this.#plans, this.#recovery([key], true), isMachine)));
       await this.#withCluster((client) => restoreFolder(client, this.world, folder, this.options));
     }
-    this.#finish([key]);
+    await this.#finish([key]);
     rmSync(unfinished, { force: true });
   }
 
-  #keepFrom(former: string): void {
+  async #keepFrom(former: string): Promise<void> {
     const kept = beyondRecovery(former, this.#plan);
     if (kept === undefined) return;
     this.#tell("taking what the cluster cannot tell from the state's backup");
-    this.#terraform.push(kept);
-    this.#plan = this.#terraform.plan();
+    await this.#terraform.push(kept);
+    await this.withPlan();
   }
 
-  #finish(keys: readonly Key[], isUnfinished = false): void {
+  async #finish(keys: readonly Key[], isUnfinished = false): Promise<void> {
     this.#tell(`reading the program's ${isUnfinished ? "nodes" : "resources from the cluster"}`);
     const recovery = { ...this.#recovery(keys, false), isUnfinished };
-    const warnings = takeOver(this.#terraform, recovery, isUnfinished ? isMachine : isOfCovey);
-    this.#tell(...new Set([...warnings, ...this.#terraform.refresh()]));
-    this.world.terminal.out(verdict(this.#terraform.plan()));
+    const warnings = await takeOver(this.#plans, recovery, isUnfinished ? isMachine : isOfCovey);
+    this.#tell(...new Set([...warnings, ...(await this.#plans.refresh())]));
+    this.world.terminal.out(verdict(await this.#plans.plan()));
   }
 
   #recovery(keys: readonly Key[], isRebuild: boolean): StateRecovery {
@@ -149,10 +165,10 @@ class Recovery {
     return { joinKeys: keys.map(({ text }) => text), isRebuild, hosts: hosts.slice(0, hostsMax) };
   }
 
-  #dropStrays(keys: readonly Key[]): void {
+  async #dropStrays(keys: readonly Key[]): Promise<void> {
     for (const { address } of strayClusters(this.#plan, keys)) {
       this.#tell(`dropping the keys that a refused deploy made for ${address}; no node has them`);
-      this.#terraform.forget(address);
+      await this.#terraform.forget(address);
     }
   }
 
@@ -189,7 +205,7 @@ class Recovery {
   }
 
   async #withCluster(use: (client: ApiClient) => Promise<void>): Promise<void> {
-    const [place] = clustersIn(this.#terraform.state(), this.#project.root);
+    const [place] = clustersIn(await this.#terraform.state(), this.#project.root);
     if (!place) throw new UsageError(`a state exists, but has no cluster. ${moveAside}`);
     const client = clientOf({
       ...place,

@@ -7,7 +7,7 @@ import { beyondRecovery, emptyIfCutOff, placeOf, recoveryFileOf } from "./remain
 const folder = mkdtempSync(join(tmpdir(), "covey-remains-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 writeFileSync(join(folder, "cdktf.json"), "{}");
-const project = { folder, root: join(folder, "cdktf.out/stacks/shop"), varFiles: [] };
+const project = { folder, root: join(folder, "cdktf.out/stacks/shop") };
 const place = placeOf(project, { env: {} });
 
 test("a state that is cut off is emptied and kept, and a whole one stays", async () => {

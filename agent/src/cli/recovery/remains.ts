@@ -12,9 +12,11 @@ import {
 } from "../../lib/files/index";
 import { parseObject } from "../look";
 import type { Terminal } from "../terminal";
-import type { Project } from "./project";
+import type { Stack } from "../terraform/project";
 import { isOfCovey } from "./take-over";
-import type { Resource } from "./terraform";
+import type { Resource } from "./plans";
+
+type Folders = Pick<Stack, "folder" | "root">;
 
 /** Far longer than Terraform needs to write a state. */
 const writeMs = 1_000;
@@ -26,7 +28,7 @@ interface Stored {
   readonly instances: readonly { readonly attributes?: { readonly name?: unknown } }[];
 }
 
-export function placeOf({ root }: Project, { env }: Pick<Terminal, "env">): StatePlace {
+export function placeOf({ root }: Folders, { env }: Pick<Terminal, "env">): StatePlace {
   return findState(root, { env });
 }
 
@@ -35,7 +37,7 @@ export function placeOf({ root }: Project, { env }: Pick<Terminal, "env">): Stat
  * @returns the file with that text; undefined: the state is not cut off
  */
 export async function emptyIfCutOff(
-  project: Project,
+  project: Folders,
   { file, stack, workspace }: StatePlace,
 ): Promise<string | undefined> {
   // Before the first `terraform init`, no note says where cdktf has the state.
@@ -86,7 +88,7 @@ function isLike({ module, type, name, instances }: Stored): (planned: Resource) 
 /** Another stack's cluster of the same name may have renamed the file to `*.old`. */
 export function recoveryFileOf(
   cluster: string,
-  project: Project,
+  project: Folders,
   place: StatePlace,
 ): string | undefined {
   const name = recoveryFileName(cluster);

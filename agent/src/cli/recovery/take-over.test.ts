@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { someOf } from "../../../test/share";
 import { UsageError } from "../usage-error";
 import { changes, isOfCovey, strayClusters, takeOver } from "./take-over";
-import type { Change } from "./terraform";
+import type { Change } from "./plans";
 
 const recovery = { joinKeys: [], isRebuild: false };
 const values = { name: "shop", ca_certificate: "ours" };
@@ -14,18 +14,20 @@ const change = (action: string, type: string): Change => ({
 });
 
 /** The changes that Terraform makes. Targets bring the `needed` resources into a plan. */
-function applied(all: readonly Change[], needed: readonly Change[] = []): readonly Change[] {
-  let saved: readonly Change[] = [];
+async function applied(all: readonly Change[], needed: readonly Change[] = []) {
+  let saved: Change[] = [];
   const made: Change[] = [];
   const terraform: Parameters<typeof takeOver>[0] = {
     plan: (_recovery, targets) =>
-      (saved = all.filter((one) => [...(targets ?? all), ...needed].includes(one))),
+      Promise.resolve(
+        (saved = all.filter((one) => [...(targets ?? all), ...needed].includes(one))),
+      ),
     apply() {
       made.push(...saved.filter(changes));
-      return [];
+      return Promise.resolve([]);
     },
   };
-  takeOver(terraform, recovery, isOfCovey);
+  await takeOver(terraform, recovery, isOfCovey);
   return made;
 }
 
@@ -39,13 +41,13 @@ test("a recovery adds all of Covey's missing resources and does nothing else, or
     "delete and create",
   );
   const types = fc.constantFrom("covey_cluster", "covey_node", "covey_service", "hcloud_server");
-  const property = fc.property(
+  const property = fc.asyncProperty(
     fc.array(fc.tuple(actions, types, fc.boolean()), { maxLength: 5 }),
-    (rows) => {
+    async (rows) => {
       const all = rows.map(([action, type]) => change(action, type));
       const needed = all.filter((_, index) => rows[index]?.[2]);
       try {
-        expect(applied(all, needed)).toEqual(
+        expect(await applied(all, needed)).toEqual(
           all.filter((one) => isOfCovey(one) && one.action === "create"),
         );
       } catch (error) {
@@ -56,25 +58,29 @@ test("a recovery adds all of Covey's missing resources and does nothing else, or
   await fc.assert(property, { numRuns: someOf(1000) });
 });
 
-test("another provider's resource is left out, and named if Covey's depend on it", () => {
+test("another provider's resource is left out, and named if Covey's depend on it", async () => {
   const [server, node] = [change("create", "hcloud_server"), change("create", "covey_node")];
-  expect(applied([server, node])).toEqual([node]);
-  expect(() => applied([server, node], [server])).toThrow("create hcloud_server.a");
+  expect(await applied([server, node])).toEqual([node]);
+  await expect(applied([server, node], [server])).rejects.toThrow("create hcloud_server.a");
 });
 
-test("a restored service is added while its load balancer differs, unless it depends on a change", () => {
+test("a restored service is added while its load balancer differs, unless it depends on a change", async () => {
   const [service, balancer] = [
     change("create", "covey_service"),
     change("update", "covey_load_balancer"),
   ];
-  expect(applied([service, balancer])).toEqual([service]);
-  expect(() => applied([service, balancer], [balancer])).toThrow("update covey_load_balancer.a");
-  expect(() => applied([change("create", "covey_node"), balancer])).toThrow("a state exists");
+  expect(await applied([service, balancer])).toEqual([service]);
+  await expect(applied([service, balancer], [balancer])).rejects.toThrow(
+    "update covey_load_balancer.a",
+  );
+  await expect(applied([change("create", "covey_node"), balancer])).rejects.toThrow(
+    "a state exists",
+  );
 });
 
-test("a provider that plans new keys is not applied", () => {
+test("a provider that plans new keys is not applied", async () => {
   const cluster = { ...change("create", "covey_cluster"), values: { name: "shop" } };
-  expect(() => applied([cluster])).toThrow("would make a new cluster");
+  await expect(applied([cluster])).rejects.toThrow("would make a new cluster");
 });
 
 test("other keys leave the state only if the program has nodes and the state has none", () => {

@@ -2,7 +2,7 @@
 import type { StateRecovery } from "../../contract/index";
 import { UsageError } from "../usage-error";
 import type { Key } from "./keys";
-import type { Change, Resource, Terraform } from "./terraform";
+import type { Change, RecoveryPlans, Resource } from "./plans";
 
 export const isCluster = ({ type }: Resource): boolean => type === "covey_cluster";
 export const isNode = ({ type }: Resource): boolean => type === "covey_node";
@@ -16,12 +16,12 @@ export const moveAside = "If that state is of no use, move it aside and repeat t
  * Adds the wanted resources that the state lacks, and returns Terraform's warnings.
  * @throws UsageError before any change, if Terraform would do more than that
  */
-export function takeOver(
-  terraform: Pick<Terraform, "plan" | "apply">,
+export async function takeOver(
+  terraform: Pick<RecoveryPlans, "plan" | "apply">,
   recovery: StateRecovery,
   isWanted: (resource: Resource) => boolean,
-): readonly string[] {
-  const all = terraform.plan(recovery).filter(changes);
+): Promise<readonly string[]> {
+  const all = (await terraform.plan(recovery)).filter(changes);
   const wanted = all.filter((one) => isWanted(one) && isNew(one));
   // A program that gets restored things back often changes others too, such as its load balancer.
   const addsWork = wanted.length > 0 && !wanted.some((one) => isCluster(one) || isNode(one));
@@ -32,7 +32,7 @@ export function takeOver(
     throw new UsageError(
       "the provider would make a new cluster: it must be of version 0.3.0 or newer, and Terraform must run on this machine",
     );
-  const planned = wanted.length < all.length ? terraform.plan(recovery, wanted) : all;
+  const planned = wanted.length < all.length ? await terraform.plan(recovery, wanted) : all;
   refuseAltered(planned.filter(changes));
   const needed = planned.filter((one) => changes(one) && !isWanted(one));
   if (needed.length > 0)

@@ -1,4 +1,5 @@
 import {
+  snakeCase,
   backupJob,
   backupProblems,
   digestedText,
@@ -11,7 +12,6 @@ import { plannedId } from "../declared";
 import { singleOperations, type SingleResource } from "../declared-resource";
 import { attributesOf, withMore } from "../defined/attributes";
 import { inputOf, modelOf } from "../defined/convert";
-import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import { digestOf } from "../service/provision-input";

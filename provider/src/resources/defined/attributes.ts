@@ -1,3 +1,4 @@
+import { attributeName, type SnakeCase } from "@covey/agent/contract";
 import type { Field, Fields, Pattern } from "@covey/agent/contract";
 import {
   attributes,
@@ -14,8 +15,6 @@ import {
   wholeNumber,
 } from "../../plugin";
 import type { Attribute, Attributes, Unknown, Validator } from "../../plugin";
-import type { SnakeCase } from "./names";
-import { snakeCase } from "./names";
 
 /** The name of a field's attribute. */
 type AttributeName<N, F> = F extends { readonly attribute: infer A extends string }
@@ -81,10 +80,6 @@ export function attributesOf<const O extends Fields>(fields: O): DefinedAttribut
     .filter(([, { internal }]) => internal !== true)
     .map(([name, field]) => [attributeName(name, field), attributeOf(field)]);
   return Object.fromEntries(entries) as DefinedAttributes<O>;
-}
-
-export function attributeName(name: string, field: Field): string {
-  return field.attribute ?? snakeCase(name);
 }
 
 /** The attribute with further rules, such as those for several values together. */

@@ -1,15 +1,13 @@
-import { saysNothing } from "@covey/agent/contract";
+import { attributeName, inputOfAttributes, saysNothing } from "@covey/agent/contract";
 import type { Field, Fields, InputOf } from "@covey/agent/contract";
 import type { DefinedModel } from "./attributes";
-import { attributeName } from "./attributes";
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Converts the values of one field. Null attributes are left out of the API's form. */
+/** Converts the cluster's values of one field. */
 interface Converter {
   readonly name: string;
   readonly attribute: string;
-  readonly toInput: (value: unknown) => unknown;
   readonly toModel: (found: unknown, prior: unknown) => unknown;
   /** Whether the attribute is null or without effect. */
   readonly isSilent: (value: unknown) => boolean;
@@ -19,12 +17,7 @@ const compiled = new WeakMap<Fields, readonly Converter[]>();
 
 /** A model's attributes in the API's form. Null attributes are left out. */
 export function inputOf<O extends Fields>(fields: O, model: DefinedModel<O>): InputOf<O> {
-  const input: Record<string, unknown> = {};
-  for (const { name, attribute, toInput } of convertersOf(fields)) {
-    const value = (model as Values)[attribute] ?? null;
-    if (value !== null) input[name] = toInput(value);
-  }
-  return input as InputOf<O>;
+  return inputOfAttributes(fields, model) as InputOf<O>;
 }
 
 /**
@@ -59,7 +52,7 @@ function convertersOf(fields: Fields): readonly Converter[] {
 
 function converterOf(name: string, field: Field): Converter {
   const preset = typeof field.default === "object" ? null : (field.default ?? null);
-  const { toInput, toModel } = formOf(field);
+  const toModel = formOf(field);
   const isSilent = (value: unknown): boolean =>
     value === null ||
     (field.kind === "object"
@@ -70,7 +63,6 @@ function converterOf(name: string, field: Field): Converter {
   return {
     name,
     attribute: attributeName(name, field),
-    toInput,
     toModel: (found, prior) => {
       // The cluster shows no secret.
       if (field.sensitive && found === undefined) return prior;
@@ -82,37 +74,23 @@ function converterOf(name: string, field: Field): Converter {
   };
 }
 
-/** The two forms of a value that is there. */
-function formOf(field: Field): Pick<Converter, "toInput" | "toModel"> {
+/** Converts a value that is there. */
+function formOf(field: Field): Converter["toModel"] {
   if (field.kind === "object")
-    return {
-      toInput: (value) => inputOf(field.fields, value as DefinedModel<Fields>),
-      toModel: (found, prior) => modelOf(field.fields, found as object, prior as object | null),
-    };
+    return (found, prior) => modelOf(field.fields, found as object, prior as object | null);
   if (field.kind === "list") {
-    const { toInput, toModel } = formOf(field.of);
-    return {
-      toInput: (value) => (value as readonly unknown[]).map(toInput),
-      toModel: (found, prior) =>
-        (found as readonly unknown[]).map((one, index) =>
-          toModel(one, (prior as readonly unknown[] | null)?.[index] ?? null),
-        ),
-    };
+    const toModel = formOf(field.of);
+    return (found, prior) =>
+      (found as readonly unknown[]).map((one, index) =>
+        toModel(one, (prior as readonly unknown[] | null)?.[index] ?? null),
+      );
   }
-  if (field.kind !== "pairs") return { toInput: same, toModel: same };
+  if (field.kind !== "pairs") return (found) => found;
   const [key, text] = field.names;
-  return {
-    toInput: (value) =>
-      Object.entries(value as Values).map(([name, one]) => ({ [key]: name, [text]: one })),
-    toModel: (found): unknown =>
-      Object.fromEntries(
-        (found as readonly Values[]).map((pair) => [pair[key], pair[text]] as const),
-      ),
-  };
-}
-
-function same(value: unknown): unknown {
-  return value;
+  return (found): unknown =>
+    Object.fromEntries(
+      (found as readonly Values[]).map((pair) => [pair[key], pair[text]] as const),
+    );
 }
 
 /** Whether the cluster has only filled in the defaults of an object that nobody has set. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { dnsFields, serviceInputFields } from "@covey/agent/contract";
+import { oneOnEachNode, dnsFields, serviceInputFields } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
@@ -35,9 +35,6 @@ const sameFields = {
   sharedWith,
   survives,
 };
-
-/** `everywhere` implies it, and allows no constraint that compares nodes. */
-export const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
 
 /** With a small share of a busy processor, HAProxy can take a minute until it listens. */
 const graceMs = 120_000;

@@ -1,5 +1,4 @@
-import { dnsFields, dnsProblems } from "@covey/agent/contract";
-import { snakeCase } from "../defined/names";
+import { snakeCase, dnsFields, dnsProblems } from "@covey/agent/contract";
 import { inputOf } from "../defined/convert";
 import type { Contradiction } from "./contradictions";
 import type { LoadBalancerModel } from "./schema";

@@ -1,5 +1,6 @@
 /** HAProxy's configuration cannot be read back, so the service's environment keeps the attributes. */
 import {
+  attributeName,
   balancerEnv,
   balancerFields,
   balancerOf,
@@ -7,7 +8,6 @@ import {
   httpsPortFields,
   type ServiceView,
 } from "@covey/agent/contract";
-import { attributeName } from "../defined/attributes";
 import { modelOf } from "../defined/convert";
 import { routeSettings } from "./backends";
 import type { Balancing } from "./balancing";

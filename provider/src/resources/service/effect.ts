@@ -1,15 +1,18 @@
 import { isDeepStrictEqual } from "node:util";
 import {
+  attributeName,
   containerParts,
+  endsFirst,
+  howReplaced,
+  nothingRestarts,
   limitsOf,
   provisionInputFields,
   serviceInputFields,
 } from "@covey/agent/contract";
-import { portReadinessOf, updatesForPort, writesDockerVolume } from "@covey/agent/contract";
+import { portReadinessOf, updatesForPort } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
 import { isSameCluster } from "../cluster-client";
-import { attributeName } from "../defined/attributes";
 import { inputOf, modelOf } from "../defined/convert";
 import { allKnown } from "../known";
 import { sameFields } from "./schema";
@@ -36,36 +39,16 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
   if (!isSameCluster(prior.cluster, next.cluster))
     return "instances end in the old cluster, then start in the new one";
   const causes = causesOf(prior, next);
-  if (causes.length > 0) return `${howReplaced(next)}, because ${listed(causes)}`;
+  if (causes.length > 0) return `${howReplaced(serviceInput(next))}, because ${listed(causes)}`;
   // With `everywhere`, each node has its instance or none, whatever happens to the others.
   const mayMove = !next.everywhere && !isDeepStrictEqual(prior.constraints, next.constraints);
   return mayMove
-    ? `${howReplaced(next)}, if one of them does not meet the new constraints`
+    ? `${howReplaced(serviceInput(next))}, if one of them does not meet the new constraints`
     : nothingRestarts;
 }
 
-export const nothingRestarts = "nothing restarts";
-const endsFirst = "each instance ends first, then starts";
-
 export function endsBeforeStart(service: ServiceModel): boolean {
-  return howReplaced(service).startsWith(endsFirst);
-}
-
-function howReplaced(service: ServiceModel): string {
-  const { volumes, instances } = service;
-  if (!volumes?.length) return howReplacedWithoutVolumes(service);
-  return `${endsFirst}${instances > 1 ? ", one by one" : ""}`;
-}
-
-function howReplacedWithoutVolumes(model: ServiceModel): string {
-  const { exclusive, everywhere, ports, update, shared_ports: shared } = model;
-  // A fixed port of the node is free for the next instance only when the old one has ended.
-  const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  const writesVolume = !everywhere && !shared?.length && writesDockerVolume(serviceInput(model));
-  if ([exclusive, everywhere && hasFixedPort, writesVolume].some(Boolean)) return endsFirst;
-  const { at_once: atOnce, canary } = update ?? {};
-  const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";
-  return `instances are replaced ${pace}${canary ? ` after a canary of ${canary}` : ""}`;
+  return howReplaced(serviceInput(service)).startsWith(endsFirst);
 }
 
 function listed(causes: readonly string[]): string {

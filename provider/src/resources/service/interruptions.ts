@@ -1,4 +1,5 @@
 /** Warns of updates that may fail requests, where the plan's `effect` does not show it. */
+import { nothingRestarts } from "@covey/agent/contract";
 import { type DeferrableContext, isUnknown, PluginError, UNKNOWN } from "../../plugin";
 import { allKnown } from "../known";
 import { type Finding, warning } from "../plan/finding";
@@ -6,7 +7,7 @@ import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
 import type { Planned } from "../replacements/planned";
 import { serviceIn } from "../replacements/whole-plan";
-import { endsBeforeStart, nothingRestarts, plannedEffect } from "./effect";
+import { endsBeforeStart, plannedEffect } from "./effect";
 import { lacksRoomForSuccessor, warnWhereNoSuccessor } from "./foresee";
 import type { ServiceModel, ServicePlan } from "./schema";
 

@@ -1,4 +1,5 @@
 import {
+  snakeCase,
   domainProblems,
   siteFields,
   everywhereProblems,
@@ -8,7 +9,6 @@ import {
 import { custom, isUnknown } from "../../plugin";
 import type { Problem, Validator } from "../../plugin";
 import { allKnown } from "../known";
-import { snakeCase } from "../defined/names";
 
 /** Any value may be unknown, and so may an object in a list. */
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,3 +1,4 @@
+import { nothingRestarts } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
@@ -6,7 +7,7 @@ import type { ProviderData } from "../provider-data";
 import { refuseIfUnfit } from "./ask-instance";
 import { warnOfOtherProcessors } from "./default-images";
 import { handOverDomains, hasHeir, removeAfterHandOver } from "./domains";
-import { nothingRestarts, plannedEffect } from "./effect";
+import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfInterruptions } from "./interruptions";
 import { refuseStackWithoutNetwork, warnOfLostIsolation } from "./isolation";

@@ -16,7 +16,7 @@ import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
 import { sentence } from "../problems";
 import type { ProviderData } from "../provider-data";
-import { addsNodes, plannedChanges } from "./planned-changes";
+import { addsNodes, changesOfPlan } from "./planned-changes";
 
 /** A cluster has one such setting. */
 const name = "survival";
@@ -86,7 +86,7 @@ async function refuseBreaking(
   if (cluster === undefined || addsNodes(plan, cluster) || !allKnown(nodes)) return;
   const { nodes: former, servers } = prior ?? {};
   const leaving = former?.filter((node) => nodes?.includes(node) === false) ?? [];
-  const changes = plannedChanges(plan.in(cluster), leaving);
+  const changes = changesOfPlan(plan.in(cluster), leaving);
   const wasPromised = servers === 1;
   if (wasPromised && !changes) return;
   const breaches = await breachesOf(context, cluster, { changes, wasPromised });

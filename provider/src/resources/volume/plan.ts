@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
-import { fillProblems, volumeInputFields, volumeProblems } from "@covey/agent/contract";
+import { snakeCase, fillProblems, volumeInputFields, volumeProblems } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { DeferrableContext, PlanRequest } from "../../plugin";
 import { warnOfNewPassword } from "../backup/password";
 import { accessOf, isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
-import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
 import { type Finding, refusal, warning } from "../plan/finding";

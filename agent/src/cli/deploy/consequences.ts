@@ -1,0 +1,109 @@
+/** Says what a planned change does to what runs. */
+import { inputOfAttributes } from "../../contract/attributes";
+import { endsFirst, howReplaced, nothingRestarts } from "../../contract/text/replacement-words";
+import { servicesUsedBy } from "../../model/leads-to";
+import { type ServiceInput, serviceInputFields } from "../../model/service";
+import type { Values } from "../terraform/output";
+import { clusterOf, likelyValues, type Thing, topOf, unknown } from "./things";
+
+type Words = (thing: Thing, values: Values) => string | undefined;
+type Rules = Partial<Record<"create" | "update" | "delete", Words>>;
+
+const runsOnDeploy: Words = (_thing, { run_on_deploy }) =>
+  run_on_deploy === true ? "it runs in this deploy" : undefined;
+
+const rules: Readonly<Record<string, Rules>> = {
+  covey_service: {
+    create: (_thing, values) => instancesOf(values),
+    update: effectOnService,
+    delete: () => "its instances stop",
+  },
+  covey_load_balancer: {
+    create: (_thing, values) => instancesOf(values),
+    update: (thing) =>
+      changes(thing, "haproxy_config", "image", "cpus", "memory_mib")
+        ? "instances are replaced one by one"
+        : undefined,
+    delete: () => "its ports stop answering",
+  },
+  covey_job: {
+    create: (thing, values) => runsOnDeploy(thing, values) ?? textOf(values["schedule_in_words"]),
+    update: runsOnDeploy,
+  },
+  covey_image: { create: () => "it is built", update: () => "it is built" },
+  covey_volume: {
+    delete: (_thing, { on_destroy }) =>
+      on_destroy === "delete" ? "ITS DATA IS DELETED" : "its data is kept",
+  },
+  covey_node: {
+    update: effectOnNode,
+    delete: () => "its tasks leave it, and Covey is removed from the machine",
+  },
+};
+
+export function consequenceOf(thing: Thing): string | undefined {
+  const { type, action, before = {} } = thing;
+  const { create, update, delete: remove } = rules[type] ?? {};
+  if (action === "delete" || action === "replace") return remove?.(thing, before);
+  if (action === "create") return create?.(thing, likelyValues(thing));
+  return action === "update" ? update?.(thing, likelyValues(thing)) : undefined;
+}
+
+/** A sentence for each service that will have no instance for a moment. */
+export function pausesOf(things: readonly Thing[]): string[] {
+  const services = things.filter(
+    ({ type, before, after }) => type === "covey_service" && before && after,
+  );
+  return services.filter(pauses).map((thing) => {
+    const { name } = likelyValues(thing);
+    const near = services.filter((one) => clusterOf(one) === clusterOf(thing));
+    const names = new Set(near.map((one) => likelyValues(one)["name"]));
+    const uses = (one: Thing): boolean =>
+      servicesUsedBy(likelyValues(one), (other) => names.has(other)).includes(String(name));
+    const users = near.filter((one) => one !== thing && uses(one)).map(({ title }) => title);
+    const verb = users.length > 1 ? "use" : "uses";
+    const others = users.length > 0 ? ` ${users.join(", ")} ${verb} it.` : "";
+    return `${thing.title} pauses until its new instance runs.${others}`;
+  });
+}
+
+function pauses(thing: Thing): boolean {
+  const { instances, everywhere, exclusive } = likelyValues(thing);
+  if (thing.before?.["healthy"] === 0 || instances === 0) return false;
+  if (thing.action === "replace") return true;
+  const isAlone = exclusive === true || (instances === 1 && everywhere !== true);
+  return isAlone && consequenceOf(thing)?.startsWith(endsFirst) === true;
+}
+
+/** The provider knows the effect only if it knows all values, and a built image is not known. */
+function effectOnService(thing: Thing, values: Values): string | undefined {
+  const effect = thing.after?.["effect"];
+  if (effect !== unknown) return textOf(effect);
+  // The key of a cluster is unknown while its secrets or voters change, which restarts nothing.
+  const own = thing.differences.filter((one) => topOf(one) !== "cluster");
+  if (own.length === 0) return nothingRestarts;
+  const open = new Set(own.filter(({ isUnknown }) => isUnknown).map(topOf));
+  const how = howReplaced(inputOfAttributes(serviceInputFields, values) as ServiceInput);
+  return `${how}, if its ${open.size > 0 ? [...open].join(" or ") : "container"} changes`;
+}
+
+function effectOnNode(thing: Thing): string | undefined {
+  if (changes(thing, "address", "data_dir", "machine_id")) return "it is installed anew";
+  if (changes(thing, "agent_hash", "runtime_hash", "config_hash", "status"))
+    return "its agent restarts, and its tasks keep running";
+  return undefined;
+}
+
+function changes({ before = {}, after = {} }: Thing, ...attributes: readonly string[]): boolean {
+  return attributes.some((name) => (before[name] ?? null) !== (after[name] ?? null));
+}
+
+function instancesOf({ everywhere, instances, scale }: Values): string | undefined {
+  if (everywhere === true) return "one instance on each node";
+  if (scale || typeof instances !== "number") return undefined;
+  return instances === 1 ? "1 instance" : `${instances} instances`;
+}
+
+function textOf(value: unknown): string | undefined {
+  return typeof value === "string" && value !== "" ? value : undefined;
+}

@@ -1,0 +1,177 @@
+/** The steps of `covey deploy`, `covey plan` and `covey destroy`. Terraform alone changes anything. */
+import { confirm } from "../confirm";
+import type { Screen } from "../screen";
+import { printable } from "../table";
+import { diagnosticsOf, type Message } from "../terraform/output";
+import { type Stack, stacksOfProject, type VariableOptions } from "../terraform/project";
+import { Terraform, TerraformError, withScratch } from "../terraform/terraform";
+import type { World } from "../world";
+import { Clusters } from "./clusters";
+import { planText } from "./plan-text";
+import { progressOf } from "./progress";
+import { outputsText, urlsText } from "./results";
+import { chooseStacks } from "./stacks";
+import { survivalLines } from "./survival";
+import { type Thing, thingsOf } from "./things";
+
+export type Verb = "deploy" | "plan" | "destroy";
+
+export interface DeployOptions extends VariableOptions {
+  readonly autoApprove?: boolean;
+  readonly check?: boolean;
+  readonly verbose?: boolean;
+}
+
+/** Terraform's options for each. A plan that nobody applies needs no lock, and holds up no deploy. */
+const planWords = { deploy: [], plan: ["-lock=false"], destroy: ["-destroy"] } as const;
+const codeOfChanges = 3;
+
+/** Returns the exit code. The first stack that fails ends the command. */
+export async function runStacks(
+  verb: Verb,
+  patterns: readonly string[],
+  options: DeployOptions,
+  { terminal, screen }: World,
+): Promise<number> {
+  const all = stacksOfProject(terminal, options);
+  const left = chooseStacks(all, patterns, verb === "destroy");
+  const answers = sharedInput(screen);
+  const clusters = new Clusters(terminal);
+  let hasChanges = false;
+  try {
+    await withScratch(async (scratch) => {
+      for (let stack; (stack = left.shift());) {
+        if (all.length > 1) terminal.out(`\nStack ${printable(stack.name)}\n`);
+        const terraform = new Terraform(stack, terminal, scratch);
+        const around = { terminal, screen: answers.screen, terraform, clusters };
+        if (await new StackRun(verb, stack, options, around).run()) hasChanges = true;
+      }
+    });
+  } finally {
+    clusters.close();
+    await answers.close();
+    if (left.length > 0)
+      terminal.error(`covey: left out: ${left.map((one) => one.name).join(", ")}\n`);
+  }
+  return options.check && hasChanges ? codeOfChanges : 0;
+}
+
+/** Each stack has its own question, and a question would close the input. */
+function sharedInput(screen: Screen) {
+  let lines: AsyncIterator<Uint8Array> | undefined;
+  const next = () => (lines ??= screen.input[Symbol.asyncIterator]()).next();
+  const input = { [Symbol.asyncIterator]: () => ({ next }) };
+  return { screen: { input, terminal: screen.terminal }, close: () => lines?.return?.() };
+}
+
+interface Around extends Pick<World, "terminal"> {
+  readonly screen: Pick<Screen, "input" | "terminal">;
+  readonly terraform: Terraform;
+  readonly clusters: Clusters;
+}
+
+class StackRun {
+  /** Terraform plans again in the apply, and repeats its warnings. */
+  readonly #warned = new Set<string>();
+  #things: ReadonlyMap<string, Thing> = new Map();
+  readonly #follow = { onLine: (line: string) => this.#tell(progressOf(line, this.#things)) };
+
+  constructor(
+    private readonly verb: Verb,
+    private readonly stack: Stack,
+    private readonly options: DeployOptions,
+    private readonly around: Around,
+  ) {}
+
+  /** Returns whether the plan had changes. */
+  async run(): Promise<boolean> {
+    const { terminal, terraform, clusters } = this.around;
+    this.#warn(this.stack.warnings);
+    const { hasChanges, messages } = await terraform
+      .plan(planWords[this.verb], this.#follow)
+      .catch((error: unknown) => this.#fail(error, this.#afterFailedPlan()));
+    if (hasChanges) await this.#show();
+    else terminal.out(this.verb === "destroy" ? "Nothing to destroy.\n" : "No changes.\n");
+    this.#warn(diagnosticsOf(messages, "warning"));
+    if (this.verb === "plan") return hasChanges;
+    const applied = hasChanges ? await this.#apply() : [];
+    if (this.verb === "deploy") await this.#showResults([...messages, ...applied]);
+    clusters.close();
+    return hasChanges;
+  }
+
+  async #show(): Promise<void> {
+    const { terminal, terraform, clusters } = this.around;
+    const plan = await terraform.shown();
+    const things = thingsOf(plan);
+    this.#things = new Map(things.map((one) => [one.address, one]));
+    if (this.options.verbose) terminal.out(`${await terraform.shownAsText()}\n`);
+    terminal.out(planText(plan, things));
+    if (things.some(({ type, after }) => type === "covey_cluster" && !after)) return;
+    for (const line of await survivalLines(things, clusters)) terminal.out(`${printable(line)}\n`);
+  }
+
+  async #apply(): Promise<readonly Message[]> {
+    const { terminal, terraform, clusters } = this.around;
+    const question = this.verb === "destroy" ? "Destroy this?" : "Deploy this?";
+    if (!this.options.autoApprove) await confirm(this.around, question, "nothing was changed");
+    clusters.close();
+    const messages = await terraform
+      .apply(this.#follow)
+      .catch((error: unknown) => this.#fail(error, afterFailedApply(error, this.verb)));
+    this.#warn(diagnosticsOf(messages, "warning"));
+    terminal.out(this.verb === "destroy" ? "Destroyed.\n" : "Deployed.\n");
+    return messages;
+  }
+
+  async #showResults(messages: readonly Message[]): Promise<void> {
+    const { terminal, terraform, clusters } = this.around;
+    const names = Object.keys(messages.findLast(({ outputs }) => outputs)?.outputs ?? {});
+    const [outputs, urls] = await Promise.all([
+      names.length > 0 ? terraform.outputs() : {},
+      urlsText(messages, clusters),
+    ]);
+    terminal.out(`${outputsText(outputs)}${urls}`);
+  }
+
+  #afterFailedPlan(): string {
+    const { dependencies, name } = this.stack;
+    if (dependencies.length === 0) return "the plan has failed, so nothing was changed";
+    return `the plan has failed, so stack '${name}' was not changed. It reads the outputs of ${dependencies.join(", ")}; if one is missing, run 'covey deploy ${[...dependencies, name].join(" ")}'`;
+  }
+
+  #fail(error: unknown, sentence: string): never {
+    if (!(error instanceof TerraformError)) throw error;
+    this.#warn(error.warnings);
+    for (const one of error.reasons) this.#say("Error", one);
+    const lacksValue = error.reasons.some((one) =>
+      one.startsWith("No value for required variable"),
+    );
+    const wayOut =
+      ". Set the variable by TF_VAR_NAME=VALUE, in terraform.tfvars, or by --var NAME=VALUE";
+    throw new Error(`${sentence}${lacksValue ? wayOut : ""}`, { cause: error });
+  }
+
+  #warn(warnings: readonly string[]): void {
+    for (const one of new Set(warnings).difference(this.#warned)) {
+      this.#warned.add(one);
+      this.#say("Warning", one);
+    }
+  }
+
+  #say(kind: string, text: string): void {
+    const lines = text.split("\n").map((line) => printable(line.replaceAll("\t", "  ")));
+    this.around.terminal.error(`\n${kind}: ${lines.join("\n  ").replaceAll(/ +$/gm, "")}\n\n`);
+  }
+
+  #tell(sentence: string | undefined): void {
+    if (sentence) this.around.terminal.error(`covey: ${sentence}\n`);
+  }
+}
+
+function afterFailedApply(error: unknown, verb: Verb): string {
+  return error instanceof TerraformError &&
+    error.reasons.some((one) => one.startsWith("Saved plan "))
+    ? `another deploy has changed the state since this plan, so nothing was applied. Run 'covey ${verb}' again for a new plan`
+    : `the ${verb} has failed. What it has finished stays. Remove the cause, and run 'covey ${verb}' again`;
+}

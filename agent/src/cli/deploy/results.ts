@@ -1,0 +1,87 @@
+/** Shows where a deployed stack answers. */
+import type {
+  ApiClient,
+  CallOptions,
+  DomainView,
+  ServiceView,
+  TaskView,
+} from "../../contract/index";
+import { servingOf } from "../../contract/text/domain-words";
+import { balancerOf } from "../../model/balancer/balancer";
+import { errorMessage } from "../../model/error-message";
+import { printable, table } from "../table";
+import type { Message, Outputs } from "../terraform/output";
+import type { Clusters } from "./clusters";
+
+type Row = readonly [url: string, service: string, state: string];
+
+/** Terraform names each resource while it reads or changes it, also in a deploy without changes. */
+export async function urlsText(messages: readonly Message[], clusters: Clusters): Promise<string> {
+  const ids = messages.flatMap(({ hook }) =>
+    /^covey_(service|load_balancer)$/.test(hook?.resource.resource_type ?? "") && hook?.id_value
+      ? [hook.id_value.split("/")]
+      : [],
+  );
+  const texts = [...Map.groupBy(ids, ([cluster = ""]) => cluster)].map(([cluster, own]) =>
+    clusters
+      .ask(cluster, (client, call) => rowsOf(new Set(own.map(([, name]) => name)), client, call))
+      .then(
+        (rows) => (rows.length > 0 ? table(["URL", "SERVICE", "STATE"], rows) : ""),
+        (error: unknown) =>
+          `The URLs of cluster '${cluster}' are not known: ${errorMessage(error)}\n`,
+      ),
+  );
+  return (await Promise.all(texts)).join("");
+}
+
+async function rowsOf(names: ReadonlySet<unknown>, client: ApiClient, call: CallOptions) {
+  const [domains, services, tasks] = await Promise.all([
+    client.domains(call),
+    client.services(call),
+    client.tasks(undefined, call),
+  ]);
+  const own = services.filter(({ spec, retired }) => names.has(spec.name) && !retired);
+  return urlRows(own, domains, tasks);
+}
+
+/** The domains of these services, and the other ports that their load balancers open for HTTP. */
+export function urlRows(
+  services: readonly ServiceView[],
+  domains: readonly DomainView[],
+  tasks: readonly TaskView[],
+): Row[] {
+  return services.flatMap(({ spec }) => {
+    const ofDomains = domains
+      .filter(({ service, url }) => service === spec.name && url !== undefined)
+      .map((one): Row => [one.url ?? "", spec.name, one.problem ?? servingOf(one).label]);
+    const first = tasks.find(({ service, healthy }) => service === spec.name && healthy);
+    const ofListeners = (balancerOf(spec)?.settings.listeners ?? [])
+      .filter(
+        ({ mode, loopback, service }) => mode === "http" && !loopback && service !== undefined,
+      )
+      .flatMap(({ port, tls, service = "" }): Row[] =>
+        first && !tls
+          ? [
+              [
+                `http://${first.address}${port === 80 ? "" : `:${port}`}/`,
+                service,
+                `by ${spec.name}`,
+              ],
+            ]
+          : [],
+      );
+    return [...ofDomains, ...ofListeners];
+  });
+}
+
+export function outputsText(outputs: Outputs): string {
+  // cdktf makes these to pass values between stacks.
+  const own = Object.entries(outputs).filter(([name]) => !name.startsWith("cross-stack-output-"));
+  return own
+    .map(
+      ([name, { sensitive, value }]) =>
+        `${name} = ${sensitive ? "(secret)" : JSON.stringify(value)}`,
+    )
+    .map((line) => `${printable(line)}\n`)
+    .join("");
+}
