@@ -119,7 +119,7 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     expect((await covey.tries("deploy", "--yes")).stderr).toContain("TF_VAR_NAME=VALUE");
     env = { ...env, TF_VAR_word: "env", TF_VAR_password: "first-secret" };
     await covey("deploy", "--yes");
-    write("terraform.tfvars", 'word = "file"');
+    write("terraform.tfvars", 'word = "file"\nof_another_stack = 1');
     expect(await covey("deploy", "--yes")).toContain('input.word "env" -> "file"');
     write("more.tfvars", 'word = "given"\npassword = "second-secret"');
     const words = ["--var-file", "more.tfvars", "--var", "word=a=b", "--verbose"];
@@ -128,6 +128,17 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     expect(shown).toContain("triggers_replace.password changes (secret)");
     expect(shown).toContain("must be replaced");
     expect(shown).not.toMatch(/(first|second)-secret/);
+  });
+
+  it("gives an ephemeral variable to the apply too", async () => {
+    fs.rmSync(join(cwd, "cdktf.json"));
+    const provisioner = 'provisioner "local-exec" { command = "touch ${var.name}" }';
+    write(
+      "main.tf",
+      `variable "name" { ephemeral = true }\nresource "terraform_data" "a" {\n${provisioner}\n}`,
+    );
+    await covey("deploy", "--yes", "--var", "name=made");
+    expect(fs.existsSync(join(cwd, "made"))).toBe(true);
   });
 
   it("applies only the plan that it has shown", async () => {

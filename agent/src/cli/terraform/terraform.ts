@@ -94,7 +94,14 @@ export class Terraform {
 
   /** Applies the saved plan. Terraform refuses if the state has changed since. */
   async apply(extras: Extras = {}): Promise<readonly Message[]> {
-    const { stdout } = await this.#run(["apply", "-json", lockWait, this.#planFile], extras);
+    const apply = (variables: readonly string[]) =>
+      this.#run(["apply", "-json", lockWait, ...variables, this.#planFile], extras);
+    // A plan does not keep ephemeral variables, and an overridden TF_VAR_ would contradict it.
+    const { stdout } = await apply(this.stack.variables).catch((error: unknown) => {
+      // Terraform before 1.10 and OpenTofu before 1.11 take all values from the plan.
+      if (!advises(error, /Can't set variables when applying a saved plan/)) throw error;
+      return apply([]);
+    });
     return messagesIn(stdout);
   }
 
