@@ -32,14 +32,14 @@ describeWith("actionlint", probe, "actionlint", () => {
 
 describe("the workflow", () => {
   it.each([
-    ["a push", events.push, "prod", "cdktn deploy", "deploy-prod"],
-    ["the schedule", events.schedule, "prod", "tofu plan", "deploy-plan"],
-    ["a new pull request", events.pullRequest("opened"), "pr-12", "cdktn deploy", "deploy-12"],
-    ["a commit to it", events.pullRequest("synchronize"), "pr-12", "cdktn deploy", "deploy-12"],
-    ["its end", events.pullRequest("closed"), "pr-12", "cdktn destroy", "deploy-12"],
-    ["a start by hand", events.byHand(12), "pr-12", "cdktn destroy", "deploy-12"],
-    ["a start by hand without a number", events.byHand(""), "prod", "cdktn deploy", "deploy-prod"],
-    ["a start by hand with 0", events.byHand(0), "prod", "cdktn deploy", "deploy-prod"],
+    ["a push", events.push, "prod", "covey deploy", "deploy-prod"],
+    ["the schedule", events.schedule, "prod", "covey plan --check", "deploy-plan"],
+    ["a new pull request", events.pullRequest("opened"), "pr-12", "covey deploy", "deploy-12"],
+    ["a commit to it", events.pullRequest("synchronize"), "pr-12", "covey deploy", "deploy-12"],
+    ["its end", events.pullRequest("closed"), "pr-12", "covey destroy", "deploy-12"],
+    ["a start by hand", events.byHand(12), "pr-12", "covey destroy", "deploy-12"],
+    ["a start by hand without a number", events.byHand(""), "prod", "covey deploy", "deploy-prod"],
+    ["a start by hand with 0", events.byHand(0), "prod", "covey deploy", "deploy-prod"],
   ])("answers %s with one command for one stack", (...[, event, stage, command, group]) => {
     expect(runFor(event)).toMatchObject({
       group,

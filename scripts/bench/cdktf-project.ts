@@ -6,7 +6,7 @@ import type { Lab } from "../lab/lab";
 import { repository } from "../paths";
 import { projectEnvironment } from "../project-environment";
 
-/** Creates a project in which `cdktf deploy` runs the program with this repository's packages. */
+/** Creates a project in which a deploy runs the program with this repository's packages. */
 export function createProject(folder: string, program: string): void {
   mkdirSync(folder, { recursive: true });
   symlinkSync(join(repository, "node_modules"), join(folder, "node_modules"));
@@ -20,11 +20,15 @@ export function createProject(folder: string, program: string): void {
   writeFileSync(join(folder, "package.json"), "{}");
 }
 
+/** The two commands that deploy a project. */
+export type Front = "covey" | "cdktf";
+
 /** Deploys a project whose program calls `clusterOfLab`. */
 export async function deployOnLab(
   { state: { hosts, keyFile } }: Lab,
   options: Pick<CommandOptions, "cwd" | "env" | "signal">,
+  front: Front = "covey",
 ): Promise<void> {
   const env = { ...projectEnvironment(), LAB: JSON.stringify({ hosts, keyFile }), ...options.env };
-  await run("cdktf", ["deploy", "--auto-approve"], { ...options, env, deadlineMs: 600_000 });
+  await run(front, ["deploy", "--auto-approve"], { ...options, env, deadlineMs: 600_000 });
 }

@@ -236,7 +236,7 @@ const benches: readonly Bench[] = [
   {
     name: "edit",
     about:
-      "a lab of three hosts: a deploy without a change and with one more instance, beside cdktf alone",
+      "a lab of three hosts: a deploy without a change and with one more instance, beside cdktf deploy",
     defaultRounds: 7,
     run: runEditBench,
   },

@@ -36,6 +36,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "removed-node",
   },
+  { sources: agent("cli/deploy/ cli/terraform/"), tests: "covey-deploy pipeline tutorial" },
   { sources: agent("adapters/dns/ adapters/http/"), tests: "dns-providers" },
   {
     sources: [...below("constructs", "clouds/"), "scripts/lab/aws/"],
@@ -122,7 +123,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
-      ...agent("cli/recovery/ cli/backup/ lib/files/terraform-state.ts"),
+      ...agent("cli/recovery/ cli/terraform/ cli/backup/ lib/files/terraform-state.ts"),
       ...provider("resources/recovery/ resources/guard.ts resources/guarded-resources.ts"),
     ],
     tests: "lost-state lost-state-plain empty-state all-lost",
@@ -151,7 +152,9 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
-      ...agent("frameworks/services/ frameworks/jobs/ frameworks/images/ cli/recovery/"),
+      ...agent(
+        "frameworks/services/ frameworks/jobs/ frameworks/images/ cli/recovery/ cli/terraform/",
+      ),
       ...provider("resources/"),
       "test/e2e/bad-days/",
     ],

@@ -70,12 +70,15 @@ describeWith("docker", dockerProbe, "Covey in a new project", () => {
         user.leave();
       };
       await user.runs("npm", "install", (await sources[from]?.()) ?? "");
-      expect(await user.runs("npx", "covey", "init")).toContain("npx cdktn deploy");
+      expect(await user.runs("npx", "covey", "init")).toContain("npx covey deploy");
       await user.runs("npx", "tsc", "--noEmit");
-      await user.runs("npx", "cdktn", "deploy", "--auto-approve");
+      expect(await user.runs("npx", "covey", "deploy", "--yes")).toContain(
+        "+ add service web: 3 instances",
+      );
       expect(await user.runs("npx", "covey", "status")).toMatch(/VOTERS +3 of 3 alive/);
       expect(await user.runs("npx", "covey", "services")).toMatch(/web +\S+ +running +3 +3 +3/);
       expect(await user.runs("npx", "cdktn", "diff")).toContain("No changes");
+      await user.runs("npx", "covey", "plan", "--check");
       await user.runs("npx", "cdktn", "destroy", "--auto-approve");
       expect(await user.remains()).toEqual([]);
     },

@@ -252,7 +252,7 @@ describeWith("docker", dockerProbe, "the guides", () => {
       expectCode(0, await happens(events.push));
       await covey("rollback", "prod-web");
       await expectAnswer("shop.example.org", { text: "first" });
-      expectCode(2, await happens(events.schedule));
+      expectCode(3, await happens(events.schedule));
       expectCode(0, await happens(events.push));
       await expectAnswer("shop.example.org", { text: "third" });
     });

@@ -110,8 +110,8 @@ export class TutorialReader {
       AWS_SECRET_ACCESS_KEY: "SSH_KEY",
       YOUR_KEY_ID: '"$(cat ~/.ssh/known_hosts)"',
       YOUR_SECRET_KEY: '"$(cat ~/.ssh/id_ed25519)"',
-      "npx cdktf deploy": `npx ${engine} deploy --auto-approve`,
-      "npx cdktf destroy": `npx ${engine} destroy --auto-approve`,
+      "npx covey deploy": "npx covey deploy --yes",
+      "npx covey destroy": "npx covey destroy --yes",
     };
     // If one were missing, the test would ask the machines of the example.
     expect(missingIn(page, this.#substitutions)).toEqual([]);

@@ -13,7 +13,7 @@ export function Program({ call, edits }: ProgramProps): VNode {
     <div class="card program">
       <div class="card-head">
         <span>
-          Edit your program, then run <code>cdktf deploy</code>
+          Edit your program, then run <code>covey deploy</code>
         </span>
         <button onClick={() => void copy(lines)}>Copy</button>
       </div>

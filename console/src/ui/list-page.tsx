@@ -49,7 +49,7 @@ function WhyEmpty({ title, role, maySee, collection, firstLines }: ListPageProps
   return (
     <Empty title={`No ${plural} yet`}>
       <p>
-        Add this to your program, and run <code>cdktf deploy</code>.
+        Add this to your program, and run <code>covey deploy</code>.
       </p>
       <pre>{firstLines}</pre>
     </Empty>

@@ -4,21 +4,18 @@ import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { ensureOldPostgresImage } from "../../images/postgres-image";
 import { type Lab, withLab } from "../../lab/lab";
 import { demoImage, haproxyImage } from "../../paths";
-import { createProject, deployOnLab } from "../cdktf-project";
+import { createProject, deployOnLab, type Front } from "../cdktf-project";
 import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 import { distantPort } from "./distant";
 
 const roundTripMs = 50;
+const fronts: readonly Front[] = ["covey", "cdktf"];
 
-/** The seconds of three deploys in a row. */
-interface Round {
-  readonly unchanged: number;
-  readonly floor: number;
-  readonly scaled: number;
-}
+/** The seconds of each deploy, by each command. */
+type Round = Record<"unchanged" | "scaled", Record<Front, number>>;
 
-/** Times the deploy of an edit beside the smallest possible `cdktf deploy`. */
+/** Times `covey deploy` of an edit beside `cdktf deploy` of the same edit. */
 export async function runEditBench(count: number): Promise<Figure[]> {
   await ensureHaproxyImage(console.error);
   const postgres = await ensureOldPostgresImage(console.error);
@@ -26,8 +23,8 @@ export async function runEditBench(count: number): Promise<Figure[]> {
     withLab(3, signal, (lab) => measure(lab, postgres, count, signal)),
   );
   return [
-    ...figuresOf("no change", rounds.near, "unchanged", 1.25),
-    ...figuresOf("one more instance", rounds.near, "scaled", 1.45),
+    ...figuresOf("no change", rounds.near, "unchanged", 0.45),
+    ...figuresOf("one more instance", rounds.near, "scaled", 0.6),
     ...figuresOf("no change, through SSH with 50 ms", rounds.distant, "unchanged"),
     ...figuresOf("one more instance, through SSH with 50 ms", rounds.distant, "scaled"),
   ];
@@ -39,15 +36,12 @@ function figuresOf(
   key: keyof Round,
   goal?: number,
 ): Figure[] {
-  const peer = { name: "one terraform_data", samples: rounds.map(({ floor }) => floor) };
+  const pairs = rounds.map((one) => one[key]);
+  const peer = { name: "cdktf deploy", samples: pairs.map(({ cdktf }) => cdktf) };
+  const ratios = pairs.map(({ covey, cdktf }) => covey / cdktf);
   return [
-    { name, unit: "s", samples: rounds.map((one) => one[key]), peer },
-    {
-      name: `${name}, in times of the floor`,
-      unit: "",
-      samples: rounds.map((one) => one[key] / one.floor),
-      ...(goal !== undefined && { goal }),
-    },
+    { name, unit: "s", samples: pairs.map(({ covey }) => covey), peer },
+    { name: `${name}, as a part of cdktf's time`, unit: "", samples: ratios, goal },
   ];
 }
 
@@ -63,21 +57,28 @@ async function measure(
     await lab.push(image);
     env[name] = `${lab.state.registry}/${image}`;
   }
-  const deploy = async (project: string): Promise<number> => {
+  const cwd = join(tmpdir(), "program");
+  const deploy = async (front: Front): Promise<number> => {
     const beganMs = performance.now();
-    await deployOnLab(lab, { cwd: join(tmpdir(), project), env, signal });
+    await deployOnLab(lab, { cwd, env, signal }, front);
     return (performance.now() - beganMs) / 1000;
   };
-  for (const project of ["program", "floor"]) {
-    createProject(join(tmpdir(), project), join(__dirname, `${project}.ts`));
-    await deploy(project);
-  }
+  createProject(cwd, join(__dirname, "program.ts"));
+  await deploy("cdktf");
   const timeRounds = async (): Promise<Round[]> => {
     const rounds: Round[] = [];
     while (rounds.length < count) {
-      const [unchanged, floor] = [await deploy("program"), await deploy("floor")];
-      env["INSTANCES"] = String(Number(env["INSTANCES"]) + 1);
-      rounds.push({ unchanged, floor, scaled: await deploy("program") });
+      const round = { unchanged: { covey: 0, cdktf: 0 }, scaled: { covey: 0, cdktf: 0 } };
+      // The order alternates, so that neither command always follows the other.
+      for (const front of rounds.length % 2 === 0 ? fronts : fronts.toReversed()) {
+        round.unchanged[front] = await deploy(front);
+        env["INSTANCES"] = String(Number(env["INSTANCES"]) + 1);
+        round.scaled[front] = await deploy(front);
+      }
+      rounds.push(round);
+      // Otherwise the hosts would fill up.
+      env["INSTANCES"] = "1";
+      await deploy("covey");
     }
     return rounds;
   };
@@ -88,7 +89,7 @@ async function measure(
   try {
     const SSH_PORTS = JSON.stringify(ports.map(({ port }) => port));
     Object.assign(env, { SSH_PORTS, COVEY_ROUTE: "ssh" });
-    await deploy("program");
+    await deploy("covey");
     return { near, distant: await timeRounds() };
   } finally {
     for (const one of ports) one.close();

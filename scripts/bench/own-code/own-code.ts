@@ -7,7 +7,7 @@ import { attempt, run } from "../../command";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { type Lab, withLab } from "../../lab/lab";
 import { demoImage, haproxyImage } from "../../paths";
-import { createProject, deployOnLab } from "../cdktf-project";
+import { createProject, deployOnLab, type Front } from "../cdktf-project";
 import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 
@@ -25,8 +25,8 @@ interface Round {
 }
 
 /**
- * One line of an app changes, and `cdktf deploy` brings it to three hosts while a client asks the load
- * balancer. The peer is the same deploy after `docker build` and a push to the lab's registry.
+ * One line of an app changes, and `covey deploy` brings it to three hosts while a client asks the load
+ * balancer. The peer is `cdktf deploy` after `docker build` and a push to the lab's registry.
  * Direct deploys take turns with deploys whose requests go through SSH.
  */
 export async function runOwnCodeBench(rounds: number): Promise<Figure[]> {
@@ -50,9 +50,12 @@ export async function runOwnCodeBench(rounds: number): Promise<Figure[]> {
     peer: { name: "build, push and deploy", samples: theirs.map(of) },
   });
   return [
+    figure("saved, until three hosts answer with it", "s", (one) => one.answersMs / 1000),
     {
-      ...figure("saved, until three hosts answer with it", "s", (one) => one.answersMs / 1000),
-      goal: 15,
+      name: "the same, as a part of the peer's time",
+      unit: "",
+      samples: ours.map((one, round) => one.answersMs / (theirs[round]?.answersMs ?? Number.NaN)),
+      goal: 0.5,
     },
     figure("saved, until the deploy has ended", "s", (one) => one.deployMs / 1000),
     {
@@ -141,17 +144,17 @@ class Project {
     return answer?.ok ? answer.text().catch(() => undefined) : undefined;
   }
 
-  async deploy(more: Readonly<Record<string, string>> = {}): Promise<void> {
+  async deploy(more: Readonly<Record<string, string>> = {}, front?: Front): Promise<void> {
     const { lab, cwd, signal } = this;
     const env = { FRONT_IMAGE: `${lab.state.registry}/${haproxyImage}`, ...more };
-    await deployOnLab(lab, { cwd, env, signal });
+    await deployOnLab(lab, { cwd, env, signal }, front);
   }
 
   async pushAndDeploy(): Promise<void> {
     const image = `${pushedName}:${this.version}`;
     await run("docker", ["build", "--tag", image, "app"], { cwd: this.cwd, deadlineMs: 120_000 });
     await this.lab.push(image);
-    await this.deploy({ APP_IMAGE: `${this.lab.state.registry}/${image}` });
+    await this.deploy({ APP_IMAGE: `${this.lab.state.registry}/${image}` }, "cdktf");
   }
 
   private write(name: string, content: string | Buffer): void {

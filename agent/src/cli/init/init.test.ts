@@ -39,7 +39,7 @@ cluster.addService("web", {
 app.synth();
 `);
     expect(folder.ran).toEqual(["npm install --no-audit --no-fund"]);
-    expect(out).toMatch(/\nNext: npx cdktn deploy\n +npx covey status\n +npx covey console\n/);
+    expect(out).toMatch(/\nNext: npx covey deploy\n +npx covey status\n +npx covey console\n/);
     expect(out).toContain("The console will be at https://10.0.0.1:7440/console\n");
   });
 
@@ -87,7 +87,7 @@ app.synth();
     [["--engine", "cdktf"], "cdktf"],
   ])("with %j it is a project of %s", async (options, engine) => {
     const { out } = await folder.init(...options);
-    expect(out).toContain(`npx ${engine} deploy`);
+    expect(out).toContain("npx covey deploy");
     expect(folder.text("main.ts")).toContain(`from "${engine}"`);
     const { dependencies, devDependencies } = JSON.parse(folder.text("package.json")) as Record<
       string,
@@ -108,7 +108,7 @@ app.synth();
     folder.exitCode = 1;
     const { code, error } = await folder.init();
     expect(code).toBe(1);
-    expect(error).toMatch(/not installed.*run: npm install .* && npx cdktn deploy/);
+    expect(error).toMatch(/not installed.*run: npm install .* && npx covey deploy/);
     expect(folder.names.sort()).toEqual(written);
   });
 
@@ -122,7 +122,7 @@ app.synth();
     delete folder.files["/bin/terraform"];
     expect((await folder.init()).out).toMatch(/needs Terraform .* neither is on PATH/);
     folder.files["/bin/tofu"] = "";
-    expect((await folder.init()).out).toContain("TERRAFORM_BINARY_NAME=tofu npx cdktn deploy");
+    expect((await folder.init()).out).not.toContain("neither is on PATH");
   });
 });
 
@@ -215,7 +215,7 @@ describe("in a project that exists", () => {
     expect(folder.text("package.json")).toMatch(/^\{\n\t"files": \["a", "b"\],\n/);
     expect(folder.text("package.json")).toContain('"cdktn": "0.23"');
     expect(folder.ran).toEqual(["pnpm install"]);
-    expect(out).toContain("Next: pnpm exec cdktn deploy");
+    expect(out).toContain("Next: pnpm exec covey deploy");
     expect(folder.text("cdktf.json")).toContain('"node --import tsx main.ts"');
   });
 

@@ -75,14 +75,13 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
   ];
   const { dependencies, devDependencies } = packagesOf[engine];
   const isComplete = Object.keys({ ...dependencies, ...devDependencies }).every(around.hasPackage);
-  const tool = around.terraform === "tofu" ? "TERRAFORM_BINARY_NAME=tofu " : "";
   return {
     files: Object.fromEntries(steps.flatMap(({ files }) => Object.entries(files))),
     lines: steps.flatMap(({ lines }) => lines),
     install: isComplete || !options.installs ? undefined : manager.install,
     next: [
       ...(isComplete || options.installs ? [] : [manager.install.slice(0, 2).join(" ")]),
-      `${tool}${manager.run} ${engine} deploy`,
+      `${manager.run} covey deploy`,
       `${manager.run} covey status`,
       `${manager.run} covey console`,
     ],

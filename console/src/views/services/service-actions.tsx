@@ -72,7 +72,7 @@ export function RollBack({ service: { spec }, to, image, isPrimary }: RollBackPr
         </p>
       )}
       <p>
-        Your program keeps its own version, and the next <code>cdktf deploy</code> brings that back.
+        Your program keeps its own version, and the next <code>covey deploy</code> brings that back.
         Correct the program before you deploy again.
       </p>
     </Action>

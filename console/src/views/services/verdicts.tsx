@@ -109,7 +109,7 @@ function AfterRollback({ service, history }: VerdictProps): VNode | null {
     >
       <p>
         If the program still has version <code>{shortVersion(from)}</code> ({history[1]?.image}),
-        the next <code>cdktf deploy</code> brings that back.
+        the next <code>covey deploy</code> brings that back.
       </p>
     </Callout>
   );
