@@ -8,6 +8,7 @@ const agentSeconds = 3;
 /** Asks a stack's clusters, as any other command does. A deploy can do without each answer. */
 export class Clusters {
   readonly #clients = new Map<string, ApiClient>();
+  readonly #expected = new Set<string>();
 
   constructor(private readonly terminal: Terminal) {}
 
@@ -21,9 +22,18 @@ export class Clusters {
     return ask(client, { signal: AbortSignal.timeout(2 * agentSeconds * 1000) });
   }
 
-  /** The next question finds the clusters anew, because an apply may change their keys and voters. */
+  /** Logs in while Terraform works, which takes several round trips through SSH. */
+  expect(name: string): void {
+    if (this.#expected.has(name)) return;
+    this.#expected.add(name);
+    // The question that follows reports a failure.
+    this.ask(name, (client, call) => client.health(call)).catch(() => undefined);
+  }
+
+  /** The next question finds the clusters anew, with their present keys and voters. */
   close(): void {
     for (const client of this.#clients.values()) client.close();
     this.#clients.clear();
+    this.#expected.clear();
   }
 }

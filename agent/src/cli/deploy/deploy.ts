@@ -2,14 +2,14 @@
 import { confirm } from "../confirm";
 import type { Screen } from "../screen";
 import { printable } from "../table";
-import { diagnosticsOf, type Message } from "../terraform/output";
+import { diagnosticsOf, type Message, messageOf } from "../terraform/output";
 import { type Stack, stacksOfProject, type VariableOptions } from "../terraform/project";
 import { Terraform, TerraformError, withScratch } from "../terraform/terraform";
 import type { World } from "../world";
 import { Clusters } from "./clusters";
 import { planText } from "./plan-text";
 import { progressOf } from "./progress";
-import { outputsText, urlsText } from "./results";
+import { outputsText, serviceIn, urlsText } from "./results";
 import { chooseStacks } from "./stacks";
 import { survivalLines } from "./survival";
 import { type Thing, thingsOf } from "./things";
@@ -37,15 +37,16 @@ export async function runStacks(
   const left = chooseStacks(all, patterns, verb === "destroy");
   const answers = sharedInput(screen);
   const clusters = new Clusters(terminal);
-  let hasChanges = false;
   try {
-    await withScratch(async (scratch) => {
+    return await withScratch(async (scratch) => {
+      let hasChanges = false;
       for (let stack; (stack = left.shift());) {
         if (all.length > 1) terminal.out(`\nStack ${printable(stack.name)}\n`);
         const terraform = new Terraform(stack, terminal, scratch);
         const around = { terminal, screen: answers.screen, terraform, clusters };
         if (await new StackRun(verb, stack, options, around).run()) hasChanges = true;
       }
+      return options.check && hasChanges ? codeOfChanges : 0;
     });
   } finally {
     clusters.close();
@@ -53,7 +54,6 @@ export async function runStacks(
     if (left.length > 0)
       terminal.error(`covey: left out: ${left.map((one) => one.name).join(", ")}\n`);
   }
-  return options.check && hasChanges ? codeOfChanges : 0;
 }
 
 /** Each stack has its own question, and a question would close the input. */
@@ -74,7 +74,6 @@ class StackRun {
   /** Terraform plans again in the apply, and repeats its warnings. */
   readonly #warned = new Set<string>();
   #things: ReadonlyMap<string, Thing> = new Map();
-  readonly #follow = { onLine: (line: string) => this.#tell(progressOf(line, this.#things)) };
 
   constructor(
     private readonly verb: Verb,
@@ -88,7 +87,7 @@ class StackRun {
     const { terminal, terraform, clusters } = this.around;
     this.#warn(this.stack.warnings);
     const { hasChanges, messages } = await terraform
-      .plan(planWords[this.verb], this.#follow)
+      .plan(planWords[this.verb], { onLine: (line) => this.#whilePlanning(line) })
       .catch((error: unknown) => this.#fail(error, this.#afterFailedPlan()));
     if (hasChanges) await this.#show();
     else terminal.out(this.verb === "destroy" ? "Nothing to destroy.\n" : "No changes.\n");
@@ -98,6 +97,13 @@ class StackRun {
     if (this.verb === "deploy") await this.#showResults([...messages, ...applied]);
     clusters.close();
     return hasChanges;
+  }
+
+  #whilePlanning(line: string): void {
+    this.#tell(progressOf(line, this.#things));
+    const message = messageOf(line);
+    const service = message && serviceIn(message);
+    if (service && this.verb === "deploy") this.around.clusters.expect(service.cluster);
   }
 
   async #show(): Promise<void> {
@@ -115,9 +121,10 @@ class StackRun {
     const { terminal, terraform, clusters } = this.around;
     const question = this.verb === "destroy" ? "Destroy this?" : "Deploy this?";
     if (!this.options.autoApprove) await confirm(this.around, question, "nothing was changed");
-    clusters.close();
+    const changed = [...this.#things.values()].filter(({ action }) => action);
+    if (changed.some(({ type }) => /^covey_(cluster|node)$/.test(type))) clusters.close();
     const messages = await terraform
-      .apply(this.#follow)
+      .apply({ onLine: (line) => this.#tell(progressOf(line, this.#things)) })
       .catch((error: unknown) => this.#fail(error, afterFailedApply(error, this.verb)));
     this.#warn(diagnosticsOf(messages, "warning"));
     terminal.out(this.verb === "destroy" ? "Destroyed.\n" : "Deployed.\n");

@@ -16,15 +16,17 @@ import type { Clusters } from "./clusters";
 type Row = readonly [url: string, service: string, state: string];
 
 /** Terraform names each resource while it reads or changes it, also in a deploy without changes. */
+export function serviceIn({ hook }: Message): { cluster: string; name: string } | undefined {
+  const isService = /^covey_(service|load_balancer)$/.test(hook?.resource.resource_type ?? "");
+  const [cluster = "", name] = hook?.id_value?.split("/") ?? [];
+  return isService && name !== undefined ? { cluster, name } : undefined;
+}
+
 export async function urlsText(messages: readonly Message[], clusters: Clusters): Promise<string> {
-  const ids = messages.flatMap(({ hook }) =>
-    /^covey_(service|load_balancer)$/.test(hook?.resource.resource_type ?? "") && hook?.id_value
-      ? [hook.id_value.split("/")]
-      : [],
-  );
-  const texts = [...Map.groupBy(ids, ([cluster = ""]) => cluster)].map(([cluster, own]) =>
+  const ids = messages.flatMap((one) => serviceIn(one) ?? []);
+  const texts = [...Map.groupBy(ids, ({ cluster }) => cluster)].map(([cluster, own]) =>
     clusters
-      .ask(cluster, (client, call) => rowsOf(new Set(own.map(([, name]) => name)), client, call))
+      .ask(cluster, (client, call) => rowsOf(new Set(own.map(({ name }) => name)), client, call))
       .then(
         (rows) => (rows.length > 0 ? table(["URL", "SERVICE", "STATE"], rows) : ""),
         (error: unknown) =>

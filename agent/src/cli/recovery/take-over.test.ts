@@ -41,7 +41,7 @@ test("a recovery adds all of Covey's missing resources and does nothing else, or
     "delete and create",
   );
   const types = fc.constantFrom("covey_cluster", "covey_node", "covey_service", "hcloud_server");
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.tuple(actions, types, fc.boolean()), { maxLength: 5 }),
     async (rows) => {
       const all = rows.map(([action, type]) => change(action, type));

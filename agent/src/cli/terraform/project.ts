@@ -46,6 +46,7 @@ interface Synthesized {
   readonly annotations?: readonly Record<"constructPath" | "message", string>[];
 }
 
+const defaultOutput = "cdktf.out";
 /** The files that cdktf passes on to Terraform, in this order. */
 const variableFiles = [
   /^terraform\.tfvars$/,
@@ -94,7 +95,7 @@ function givenVariables(folder: string, options: VariableOptions): string[] {
 function synthesize(folder: string, env: Terminal["env"]): Manifest & { readonly output: string } {
   const file = join(folder, "cdktf.json");
   const settings: Settings = parseObject(textOf(file)) ?? {};
-  const { app, output = "cdktf.out" } = settings;
+  const { app, output = defaultOutput } = settings;
   if (app === undefined)
     throw new UsageError(
       `${file} is not JSON, or has no "app" that says what to run, such as "node --import tsx main.ts"`,
@@ -105,7 +106,7 @@ function synthesize(folder: string, env: Terminal["env"]): Manifest & { readonly
   const { status } = spawnSync(app, {
     cwd: folder,
     shell: true,
-    env: programEnvironment(folder, { ...settings, output }, env),
+    env: programEnvironment(folder, settings, env),
     stdio: ["ignore", 2, 2],
   });
   if (status !== 0) {
@@ -124,13 +125,15 @@ function synthesize(folder: string, env: Terminal["env"]): Manifest & { readonly
 
 /** The environment that cdktf gives a program, so that both commands get the same configuration. */
 function programEnvironment(folder: string, settings: Settings, env: Terminal["env"]) {
-  const { output, context, targetVersions, terraformModules = [] } = settings;
+  const { output = defaultOutput, context, targetVersions, terraformModules = [] } = settings;
   const own = { ...context, ...(targetVersions && { targetVersions }) };
   const cdktfRelativeModules = terraformModules.filter((one) =>
     /^\.\.?\//.test(typeof one === "string" ? one : one.source),
   );
   const used = Object.keys(own).length > 0 ? own : parseObject(env["CDKTF_CONTEXT_JSON"]);
   return {
+    // Compiling the libraries takes a fifth of a small program's time.
+    NODE_COMPILE_CACHE: resolve(folder, output, "compiled"),
     ...Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith("TF_VAR_"))),
     PATH: [join(folder, "node_modules/.bin"), env["PATH"]].join(delimiter),
     CDKTF_OUTDIR: output,
