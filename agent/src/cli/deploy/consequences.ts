@@ -4,6 +4,7 @@ import { endsFirst, howReplaced, nothingRestarts } from "../../contract/text/rep
 import { servicesUsedBy } from "../../model/leads-to";
 import { type ServiceInput, serviceInputFields } from "../../model/service";
 import type { Values } from "../terraform/output";
+import type { Difference } from "./differences";
 import { clusterOf, likelyValues, type Thing, topOf, unknown } from "./things";
 
 type Words = (thing: Thing, values: Values) => string | undefined;
@@ -28,7 +29,8 @@ const rules: Readonly<Record<string, Rules>> = {
   },
   covey_job: {
     create: (thing, values) => runsOnDeploy(thing, values) ?? textOf(values["schedule_in_words"]),
-    update: runsOnDeploy,
+    update: (thing, values) =>
+      ownDifferences(thing).length > 0 ? runsOnDeploy(thing, values) : undefined,
   },
   covey_image: { create: () => "it is built", update: () => "it is built" },
   covey_volume: {
@@ -79,12 +81,16 @@ function pauses(thing: Thing): boolean {
 function effectOnService(thing: Thing, values: Values): string | undefined {
   const effect = thing.after?.["effect"];
   if (effect !== unknown) return textOf(effect);
-  // The key of a cluster is unknown while its secrets or voters change, which restarts nothing.
-  const own = thing.differences.filter((one) => topOf(one) !== "cluster");
+  const own = ownDifferences(thing);
   if (own.length === 0) return nothingRestarts;
   const open = new Set(own.filter(({ isUnknown }) => isUnknown).map(topOf));
   const how = howReplaced(inputOfAttributes(serviceInputFields, values) as ServiceInput);
   return `${how}, if its ${open.size > 0 ? [...open].join(" or ") : "container"} changes`;
+}
+
+/** A cluster's key changes with its secrets or voters, and a digest only repeats another change. */
+function ownDifferences({ differences }: Thing): Difference[] {
+  return differences.filter((one) => !["cluster", "program_digest"].includes(String(topOf(one))));
 }
 
 function effectOnNode(thing: Thing): string | undefined {
