@@ -82,7 +82,7 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     expect(await covey("deploy")).toBe('No changes.\ntext = "a"\n');
 
     wish({ text: "b" });
-    expect(await covey("deploy", "--auto-approve")).toContain('  input.text "a" -> "b"\n');
+    expect(await covey("deploy", "--auto-approve")).toContain('  input.text: "a" -> "b"\n');
     expect(await cdktf("diff")).toContain("No changes");
     expect(await covey("plan", "--check")).toBe("No changes.\n");
     expect(await covey("destroy", "--yes")).toContain("- remove terraform_data.one\n");
@@ -120,12 +120,12 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     env = { ...env, TF_VAR_word: "env", TF_VAR_password: "first-secret" };
     await covey("deploy", "--yes");
     write("terraform.tfvars", 'word = "file"\nof_another_stack = 1');
-    expect(await covey("deploy", "--yes")).toContain('input.word "env" -> "file"');
+    expect(await covey("deploy", "--yes")).toContain('input.word: "env" -> "file"');
     write("more.tfvars", 'word = "given"\npassword = "second-secret"');
     const words = ["--var-file", "more.tfvars", "--var", "word=a=b", "--verbose"];
     const shown = await covey("deploy", "--yes", ...words);
-    expect(shown).toContain('input.word "file" -> "a=b"');
-    expect(shown).toContain("triggers_replace.password changes (secret)");
+    expect(shown).toContain('input.word: "file" -> "a=b"');
+    expect(shown).toContain("triggers_replace.password: changed, but not shown");
     expect(shown).toContain("must be replaced");
     expect(shown).not.toMatch(/(first|second)-secret/);
   });

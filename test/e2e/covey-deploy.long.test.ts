@@ -64,7 +64,7 @@ it("restarts nothing where it says so", async () => {
   const before = await tasksOf("web");
   wish({ instances: 3 });
   const shown = await covey("deploy", "--yes");
-  expect(shown).toContain("~ change service web: nothing restarts\n      instances 2 -> 3\n\n");
+  expect(shown).toContain("~ change service web: nothing restarts\n      instances: 2 -> 3\n\n");
   expect(shown).toContain("what-if: the cluster survives the death of any one server.");
   expect(await tasksOf("web")).toEqual(expect.arrayContaining(before));
 });
@@ -76,7 +76,7 @@ it("names the restarts of a built image, the pause of a service, and no secret",
   const { code, stdout, stderr } = await covey.tries("deploy", "--yes", "--verbose");
   expect(code).toBe(0);
   expect(stdout).toContain("service web: instances are replaced one by one, if its image changes");
-  expect(stdout).toContain("secret_env changes (secret)");
+  expect(stdout).toContain("secrets: changed, but not shown");
   expect(stdout).toContain(
     "service cache pauses until its new instance runs. service web uses it.",
   );

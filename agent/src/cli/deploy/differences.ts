@@ -24,14 +24,14 @@ export function differencesOf(place: Place, path: Path = []): Difference[] {
   const { before = null, after = null, after_unknown: unknown } = place;
   if (!isMarked(unknown) && isDeepStrictEqual(before, after)) return [];
   const one = (text: string): Difference[] => [{ path, text, isUnknown: unknown === true }];
-  if (unknown === true) return one("is known only in the deploy");
+  if (unknown === true) return one("known only in the deploy");
   if (place.before_sensitive === true || place.after_sensitive === true)
-    return one("changes (secret)");
+    return one("changed, but not shown");
   if (!isOpened(place)) return one(textOf(before, after));
   const keys = new Set([before, after, unknown].flatMap((all) => keysOf(all)));
   const inner = [...keys].flatMap((key) => differencesOf(within(place, key), [...path, key]));
   // Empty lists or objects have changed their form.
-  return inner.length > 0 ? inner : one("changes");
+  return inner.length > 0 ? inner : one("changed");
 }
 
 export function pathText(path: Path): string {
@@ -50,8 +50,8 @@ function isOpened(place: Place): boolean {
 
 function textOf(before: unknown, after: unknown): string {
   if (isShort(before) && isShort(after)) return `${shown(before)} -> ${shown(after)}`;
-  if (before === null || after === null) return before === null ? "is added" : "is removed";
-  return "changes";
+  if (before === null || after === null) return before === null ? "added" : "removed";
+  return "changed";
 }
 
 function shown(value: unknown): string {

@@ -40,7 +40,7 @@ const built = {
 
 test("a built image restarts a service, although the provider cannot know that yet", () => {
   expect(shown([service("web", { instances: 8 }, built)])).toBe(
-    "~ change service web: instances are replaced 2 at a time, if its image changes\n      image is known only in the deploy\n\n1 to change.\n",
+    "~ change service web: instances are replaced 2 at a time, if its image changes\n      image: known only in the deploy\n\n1 to change.\n",
   );
 });
 
@@ -71,7 +71,7 @@ test("the lines that take something away come last, and say what happens to data
     "> move service moved: only its address in the state changes",
     "~ change node n: its agent restarts, and its tasks keep running",
     "! replace aws_instance.x: a change of ami needs a new one",
-    '      ami "1" -> "2"',
+    '      ami: "1" -> "2"',
     "- remove volume a: ITS DATA IS DELETED",
     "- remove volume b: its data is kept",
     "",
@@ -84,7 +84,7 @@ test("a plan says that it undoes a change by hand", () => {
   const undone = service("web", { image: "old" }, { after: { image: "new" } });
   const resource_drift = [service("web", { image: "new" }, { after: { image: "old" } })];
   expect(shown([undone], { resource_drift })).toContain(
-    'image "old" -> "new" (it has changed since the last deploy)',
+    'image: "old" -> "new" (it has changed since the last deploy)',
   );
 });
 

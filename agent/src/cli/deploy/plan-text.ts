@@ -63,7 +63,7 @@ function reasonOf({ action, drift, isTainted, replacing }: Thing): string | unde
 
 function differenceText(one: Difference, { drift }: Thing): string {
   const isDrift = drift !== true && drift.has(topOf(one));
-  return `${pathText(one.path)} ${one.text}${isDrift ? " (it has changed since the last deploy)" : ""}`;
+  return `${pathText(one.path)}: ${one.text}${isDrift ? " (it has changed since the last deploy)" : ""}`;
 }
 
 function outputLines({ output_changes: changes = {} }: Plan): string[] {
