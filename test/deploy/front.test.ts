@@ -87,7 +87,7 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     expect(await covey("plan", "--check")).toBe("No changes.\n");
     expect(await covey("destroy", "--yes")).toContain("- remove terraform_data.one\n");
     expect(stored()).toEqual([]);
-    expect(await covey("destroy")).toBe("Nothing to destroy.\n");
+    expect(await covey("destroy")).toMatch(/^Nothing to destroy: the state of stack 'base'/);
     expect(leftPlans()).toEqual([]);
   });
 
@@ -128,6 +128,28 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
     expect(shown).toContain("triggers_replace.password: changed, but not shown");
     expect(shown).toContain("must be replaced");
     expect(shown).not.toMatch(/(first|second)-secret/);
+  });
+
+  it("gives a --var to the stacks that declare it, and refuses one that none declares", async () => {
+    wish({ withVariables: true, withApp: true });
+    const words = ["*", "--var", "word=a", "--var", "password=b"];
+    await covey("deploy", "--yes", ...words);
+    expect((await covey.tries("plan", ...words, "--var", "wrod=a")).stderr).toContain('"wrod"');
+    expect(await covey("plan", ...words, "--var", "password=c")).toMatch(
+      /a value that another stack reads[^]*Stack app[^]*It reads values of base/,
+    );
+  });
+
+  it("applies nothing that another run of the program has written meanwhile", async () => {
+    wish({ withApp: true, command: slow });
+    const deploy = covey.tries("deploy", "*", "--yes");
+    await begun();
+    wish({ withApp: true, command: slow, text: "experiment" });
+    await covey("plan", "base");
+    write("go", "");
+    const { code, stdout, stderr } = await deploy;
+    expect([code, stderr]).toEqual([1, expect.stringContaining("another command has run")]);
+    expect(stdout).not.toContain("experiment");
   });
 
   it("gives an ephemeral variable to the apply too", async () => {
@@ -249,7 +271,7 @@ describe.each(["terraform", "tofu"])("with %s", (program) => {
   });
 });
 
-it("runs a project of .tf files, and names the line of an error", async () => {
+it("runs a project of .tf files, names the line of an error, and deploys no module alone", async () => {
   const cwd = fs.mkdtempSync(join(tmpdir(), "covey-front-"));
   const covey = coveyCli({ cwd, deadlineMs: patience.deadlineMs });
   try {
@@ -257,6 +279,25 @@ it("runs a project of .tf files, and names the line of an error", async () => {
     expect((await covey.tries("plan")).stderr).toContain("in main.tf, line 2");
     fs.writeFileSync(join(cwd, "main.tf"), 'resource "terraform_data" "a" { input = 1 }');
     expect(await covey("deploy", "--yes")).toContain("Deployed.");
+    fs.mkdirSync(join(cwd, "part"));
+    fs.copyFileSync(join(cwd, "main.tf"), join(cwd, "part/main.tf"));
+    const inModule = await covey.with({ cwd: join(cwd, "part") }).tries("deploy", "--yes");
+    expect(inModule.stderr).toContain(`may be a module of the project in ${cwd}`);
+  } finally {
+    fs.rmSync(cwd, { recursive: true });
+  }
+});
+
+it("gives OpenTofu the variables that its modules and its encryption need", async () => {
+  const cwd = fs.mkdtempSync(join(tmpdir(), "covey-front-"));
+  const env = { TERRAFORM_BINARY_NAME: await ensureTofu() };
+  const covey = coveyCli({ cwd, env, deadlineMs: patience.deadlineMs });
+  try {
+    fs.copyFileSync(join(__dirname, "encrypted.tofu"), join(cwd, "main.tf"));
+    fs.mkdirSync(join(cwd, "part"));
+    fs.writeFileSync(join(cwd, "part/main.tf"), 'resource "terraform_data" "a" {}');
+    const words = ["--var", "part=part", "--var", "passphrase=sixteen-characters"];
+    expect(await covey("deploy", "--yes", ...words)).toMatch(/add module.part[^]*part = "part"/);
   } finally {
     fs.rmSync(cwd, { recursive: true });
   }

@@ -36,5 +36,5 @@ if (wish.command !== undefined)
     dependsOn: [one],
     provisioners: [{ type: "local-exec", command: wish.command, workingDir: process.cwd() }],
   });
-if (user) new cdktn.DataResource(user, "two", { input: { base: one.id } });
+if (user) new cdktn.DataResource(user, "two", { input: { base: one.id, text: wish.text } });
 if (!wish.forgetsSynth) app.synth();

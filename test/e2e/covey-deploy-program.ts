@@ -10,6 +10,7 @@ export interface Wish {
   /** A service can run only on one node. */
   readonly withPinned?: boolean;
   readonly isBroken?: boolean;
+  readonly withStore?: boolean;
 }
 
 const wish = JSON.parse(readFileSync("wish.json", "utf8")) as Wish;
@@ -43,4 +44,8 @@ if (wish.withPinned)
     image: demoImage,
     constraints: [Constraint.cluster("node", "node-2")],
   });
+if (wish.withStore) {
+  const data = cluster.addVolume("data", { size: "64MiB", onDestroy: "delete", deleteAfter: "0s" });
+  cluster.addService("store", { ...small, image: demoImage, volumes: [data.at("/data")] });
+}
 app.synth();

@@ -2,16 +2,19 @@
  * `covey deploy` on a real cluster: its plan says what then happens, and it takes turns with
  * `cdktf deploy`. `test/deploy` has the cases that need no cluster.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { clustersIn } from "../../agent/src/cli/project-clusters";
 import { createProject } from "../../scripts/bench/cdktf-project";
 import { run } from "../../scripts/command";
-import { coveyCli } from "../../scripts/covey";
+import { coveyApi, coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { demoImage } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
+import { waitToPass } from "../../scripts/wait";
 import type { Wish } from "./covey-deploy-program";
+import { PseudoTerminal } from "./pseudo-terminal";
 
 jest.setTimeout(900_000);
 
@@ -88,7 +91,7 @@ it("names the restarts of a built image, the pause of a service, and no secret",
 it("foresees the answer of what-if, for a change that cdktf then deploys", async () => {
   wish({ withPinned: true });
   expect(await covey("plan")).toContain(
-    "after this deploy, service 'pinned' would not survive the death of node-2",
+    "after this change, service 'pinned' would not survive the death of node-2",
   );
   const environment = { ...projectEnvironment(), ...env };
   await run("cdktf", ["deploy", "--auto-approve"], { ...options, env: environment });
@@ -96,7 +99,7 @@ it("foresees the answer of what-if, for a change that cdktf then deploys", async
   await covey("plan", "--check");
   wish({ withPinned: false });
   expect(await covey("deploy", "--yes")).toContain(
-    "this deploy ends the risk for service 'pinned'",
+    "this change ends the risk for service 'pinned'",
   );
 });
 
@@ -109,7 +112,38 @@ it("fails with the reason of a bad version, and deploys the mended one", async (
   expect(await pageOf(await covey("deploy", "--yes"))).toBe("two");
 });
 
-it("destroys the cluster", async () => {
+it("builds no files that were edited after the plan", async () => {
+  writeFileSync(join(cwd, "app/page"), "shown");
+  const terminal = new PseudoTerminal(["deploy"], env, cwd);
+  try {
+    await terminal.shows(/Deploy this\?/);
+    writeFileSync(join(cwd, "app/page"), "later");
+    terminal.type("y\n");
+    await terminal.shows(/files of an image have changed since the plan/);
+    expect(await terminal.exitCode).toBe(1);
+  } finally {
+    await terminal.close();
+  }
+  expect(await pageOf(await covey("deploy", "--yes"))).toBe("later");
+});
+
+it("says that a new volume returns only by a command, as what-if then does", async () => {
+  wish({ withStore: true });
+  expect(await covey("deploy", "--yes")).toMatch(/what-if: if node-\d dies, volume 'data' is down/);
+  await waitToPass("the standby copy", { deadlineMs: 300_000, everyMs: 1000 }, async () => {
+    expect(await covey("what-if")).toContain("survives once you have run the command below");
+  });
+});
+
+it("destroys the cluster, and first names the services that are not its stack's", async () => {
+  const state = readFileSync(join(cwd, "terraform.front.tfstate"), "utf8");
+  const { endpoints = [], token = "", ca = "" } = clustersIn(state, cwd)[0] ?? {};
+  const client = coveyApi({ endpoints, token, ca, timeoutMs: 60_000 });
+  await client.putService({ name: "blog", image: demoImage, instances: 0 });
+  client.close();
+  expect((await covey.tries("destroy")).stdout).toMatch(
+    /not of this stack, and they stop too: blog\./,
+  );
   expect(await covey("destroy", "--yes")).toMatch(/- remove cluster front[^]*Destroyed\.\n$/);
   expect(await run("docker", ["ps", "-aq", "--filter", "label=covey.cluster=front"])).toBe("");
 });

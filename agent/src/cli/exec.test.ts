@@ -54,6 +54,7 @@ async function covey(
       return Promise.resolve();
     },
     isJoined: false,
+    hasKeyboard: false,
     onInterrupt: () => undefined,
     terminal,
   };

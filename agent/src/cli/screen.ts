@@ -1,4 +1,5 @@
 import { fstatSync } from "node:fs";
+import { isatty } from "node:tty";
 
 /** The terminal of this process, for a command that runs elsewhere. */
 export interface Screen {
@@ -10,6 +11,8 @@ export interface Screen {
   readonly isJoined: boolean;
   /** After the first call, Ctrl-C does not end this process by itself. */
   onInterrupt(listener: () => void): void;
+  /** The input is a terminal, so a person can answer, also while the output goes into `tee`. */
+  readonly hasKeyboard: boolean;
   /** undefined: input or output is not a terminal. */
   readonly terminal: InteractiveTerminal | undefined;
 }
@@ -33,6 +36,9 @@ export const processScreen: Screen = {
   },
   onInterrupt: (listener) => {
     process.on("SIGINT", listener);
+  },
+  get hasKeyboard() {
+    return isatty(0);
   },
   get terminal() {
     const { stdin, stdout } = process;

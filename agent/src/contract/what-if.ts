@@ -73,6 +73,8 @@ export interface PromiseView {
   /** Why there is no verdict, as with fewer than three servers. undefined: there is one. */
   readonly unjudged?: string | undefined;
   readonly breaches: readonly Breach[];
+  /** These keep the promise, but return only after their `recovery` command. */
+  readonly waiting?: readonly Breach[] | undefined;
 }
 
 /** `GET /v1/survival` (master). */

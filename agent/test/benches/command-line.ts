@@ -137,6 +137,7 @@ export class CommandLine {
         return Promise.resolve();
       },
       isJoined: typed !== undefined,
+      hasKeyboard: typed !== undefined,
       onInterrupt: (listener) => {
         this.interrupt = listener;
       },

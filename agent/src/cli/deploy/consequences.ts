@@ -15,9 +15,13 @@ const runsOnDeploy: Words = (_thing, { run_on_deploy }) =>
 
 const rules: Readonly<Record<string, Rules>> = {
   covey_service: {
-    create: (_thing, values) => instancesOf(values),
-    update: effectOnService,
-    delete: () => "its instances stop",
+    create: (_thing, values) => joined(instancesOf(values), jobBefore(values)),
+    update: (thing, values) => {
+      const effect = effectOnService(thing, values);
+      const isNewVersion = effect !== undefined && effect !== nothingRestarts;
+      return joined(stopsOf(thing, values), effect, isNewVersion ? jobBefore(values) : undefined);
+    },
+    delete: () => "its instances stop, once nothing uses them",
   },
   covey_load_balancer: {
     create: (_thing, values) => instancesOf(values),
@@ -29,8 +33,13 @@ const rules: Readonly<Record<string, Rules>> = {
   },
   covey_job: {
     create: (thing, values) => runsOnDeploy(thing, values) ?? textOf(values["schedule_in_words"]),
-    update: (thing, values) =>
-      ownDifferences(thing).length > 0 ? runsOnDeploy(thing, values) : undefined,
+    update: (thing, values) => {
+      const [own, runs] = [ownDifferences(thing), runsOnDeploy(thing, values)];
+      if (own.length === 0) return undefined;
+      if (runs === undefined) return "its next run has the change";
+      return own.every(({ isUnknown }) => isUnknown) ? `${runs}, ${conditionOf(own)}` : runs;
+    },
+    delete: () => "it runs no more",
   },
   covey_image: { create: () => "it is built", update: () => "it is built" },
   covey_volume: {
@@ -47,6 +56,7 @@ export function consequenceOf(thing: Thing): string | undefined {
   const { type, action, before = {} } = thing;
   const { create, update, delete: remove } = rules[type] ?? {};
   if (action === "delete" || action === "replace") return remove?.(thing, before);
+  if (action === "forget") return "it leaves the state, and stays as it is";
   if (action === "create") return create?.(thing, likelyValues(thing));
   return action === "update" ? update?.(thing, likelyValues(thing)) : undefined;
 }
@@ -74,7 +84,7 @@ function pauses(thing: Thing): boolean {
   if (thing.before?.["healthy"] === 0 || instances === 0) return false;
   if (thing.action === "replace") return true;
   const isAlone = exclusive === true || (instances === 1 && everywhere !== true);
-  return isAlone && consequenceOf(thing)?.startsWith(endsFirst) === true;
+  return isAlone && consequenceOf(thing)?.includes(endsFirst) === true;
 }
 
 /** The provider knows the effect only if it knows all values, and a built image is not known. */
@@ -83,9 +93,31 @@ function effectOnService(thing: Thing, values: Values): string | undefined {
   if (effect !== unknown) return textOf(effect);
   const own = ownDifferences(thing);
   if (own.length === 0) return nothingRestarts;
-  const open = new Set(own.filter(({ isUnknown }) => isUnknown).map(topOf));
   const how = howReplaced(inputOfAttributes(serviceInputFields, values) as ServiceInput);
-  return `${how}, if its ${open.size > 0 ? [...open].join(" or ") : "container"} changes`;
+  return `${how}, ${conditionOf(own)}`;
+}
+
+function conditionOf(differences: readonly Difference[]): string {
+  const open = new Set(differences.filter(({ isUnknown }) => isUnknown).map(topOf));
+  return `if its ${open.size > 0 ? [...open].join(" or ") : "container"} changes`;
+}
+
+function stopsOf(
+  { before = {} }: Thing,
+  { instances, scale, everywhere }: Values,
+): string | undefined {
+  const fewer = Number(before["instances"]) - Number(instances);
+  if (scale || everywhere === true || !(fewer > 0)) return undefined;
+  if (instances === 0) return "ALL ITS INSTANCES STOP";
+  return fewer === 1 ? "1 instance stops" : `${fewer} instances stop`;
+}
+
+function jobBefore({ before_update: job }: Values): string | undefined {
+  return typeof job === "string" ? `job ${job} runs first` : undefined;
+}
+
+function joined(...parts: readonly (string | undefined)[]): string | undefined {
+  return textOf(parts.filter(Boolean).join("; "));
 }
 
 /** A cluster's key changes with its secrets or voters, and a digest only repeats another change. */
@@ -95,7 +127,8 @@ function ownDifferences({ differences }: Thing): Difference[] {
 
 function effectOnNode(thing: Thing): string | undefined {
   if (changes(thing, "address", "data_dir", "machine_id")) return "it is installed anew";
-  if (changes(thing, "agent_hash", "runtime_hash", "config_hash", "status"))
+  if (changes(thing, "status")) return "its agent does not answer, and is started again";
+  if (changes(thing, "agent_hash", "runtime_hash", "config_hash"))
     return "its agent restarts, and its tasks keep running";
   return undefined;
 }

@@ -1,4 +1,5 @@
 /** The steps of `covey deploy`, `covey plan` and `covey destroy`. Terraform alone changes anything. */
+import { findState } from "../../lib/files/index";
 import { confirm } from "../confirm";
 import type { Screen } from "../screen";
 import { printable } from "../table";
@@ -6,6 +7,7 @@ import { diagnosticsOf, type Message, messageOf } from "../terraform/output";
 import { type Stack, stacksOfProject, type VariableOptions } from "../terraform/project";
 import { Terraform, TerraformError, withScratch } from "../terraform/terraform";
 import type { World } from "../world";
+import { afterFailedApply, afterFailedPlan, isOfEditedImage } from "./advice";
 import { Clusters } from "./clusters";
 import { planText } from "./plan-text";
 import { progressOf } from "./progress";
@@ -33,20 +35,25 @@ export async function runStacks(
   options: DeployOptions,
   { terminal, screen }: World,
 ): Promise<number> {
-  const all = stacksOfProject(terminal, options);
+  const all = await stacksOfProject(terminal, options);
   const left = chooseStacks(all, patterns, verb === "destroy");
   const answers = sharedInput(screen);
   const clusters = new Clusters(terminal);
   try {
     return await withScratch(async (scratch) => {
-      let hasChanges = false;
+      const changed = new Set<string>();
       for (let stack; (stack = left.shift());) {
-        if (all.length > 1) terminal.out(`\nStack ${printable(stack.name)}\n`);
+        terminal.out(headingOf(stack, all.length > 1, terminal));
         const terraform = new Terraform(stack, terminal, scratch);
         const around = { terminal, screen: answers.screen, terraform, clusters };
-        if (await new StackRun(verb, stack, options, around).run()) hasChanges = true;
+        if (await new StackRun(verb, stack, options, around).run()) changed.add(stack.name);
+        const moving = stack.dependencies.filter((name) => changed.has(name));
+        if (verb === "plan" && moving.length > 0)
+          terminal.out(
+            `It reads values of ${moving.join(", ")}. If a deploy changes those, it changes more here.\n`,
+          );
       }
-      return options.check && hasChanges ? codeOfChanges : 0;
+      return options.check && changed.size > 0 ? codeOfChanges : 0;
     });
   } finally {
     clusters.close();
@@ -56,16 +63,26 @@ export async function runStacks(
   }
 }
 
+function headingOf(
+  { name, root }: Stack,
+  isOneOfMany: boolean,
+  { env }: World["terminal"],
+): string {
+  const { workspace } = findState(root, { env });
+  const stack = isOneOfMany ? `\nStack ${printable(name)}\n` : "";
+  return workspace === "default" ? stack : `${stack}Workspace ${printable(workspace)}\n`;
+}
+
 /** Each stack has its own question, and a question would close the input. */
 function sharedInput(screen: Screen) {
   let lines: AsyncIterator<Uint8Array> | undefined;
   const next = () => (lines ??= screen.input[Symbol.asyncIterator]()).next();
   const input = { [Symbol.asyncIterator]: () => ({ next }) };
-  return { screen: { input, terminal: screen.terminal }, close: () => lines?.return?.() };
+  return { screen: { input, hasKeyboard: screen.hasKeyboard }, close: () => lines?.return?.() };
 }
 
 interface Around extends Pick<World, "terminal"> {
-  readonly screen: Pick<Screen, "input" | "terminal">;
+  readonly screen: Pick<Screen, "input" | "hasKeyboard">;
   readonly terraform: Terraform;
   readonly clusters: Clusters;
 }
@@ -85,12 +102,15 @@ class StackRun {
   /** Returns whether the plan had changes. */
   async run(): Promise<boolean> {
     const { terminal, terraform, clusters } = this.around;
-    this.#warn(this.stack.warnings);
+    for (const { isWarning, text } of this.stack.remarks)
+      this.#say(isWarning ? "Warning" : "Note", text);
     const { hasChanges, messages } = await terraform
       .plan(planWords[this.verb], { onLine: (line) => this.#whilePlanning(line) })
-      .catch((error: unknown) => this.#fail(error, this.#afterFailedPlan()));
+      .catch((error: unknown) =>
+        this.#fail(error, (reasons) => afterFailedPlan(reasons, this.stack)),
+      );
     if (hasChanges) await this.#show();
-    else terminal.out(this.verb === "destroy" ? "Nothing to destroy.\n" : "No changes.\n");
+    else terminal.out(this.verb === "destroy" ? nothingToDestroy(this.stack) : "No changes.\n");
     this.#warn(diagnosticsOf(messages, "warning"));
     if (this.verb === "plan") return hasChanges;
     const applied = hasChanges ? await this.#apply() : [];
@@ -113,7 +133,6 @@ class StackRun {
     this.#things = new Map(things.map((one) => [one.address, one]));
     if (this.options.verbose) terminal.out(`${await terraform.shownAsText()}\n`);
     terminal.out(planText(plan, things));
-    if (things.some(({ type, after }) => type === "covey_cluster" && !after)) return;
     for (const line of await survivalLines(things, clusters)) terminal.out(`${printable(line)}\n`);
   }
 
@@ -125,7 +144,9 @@ class StackRun {
     if (changed.some(({ type }) => /^covey_(cluster|node)$/.test(type))) clusters.close();
     const messages = await terraform
       .apply({ onLine: (line) => this.#tell(progressOf(line, this.#things)) })
-      .catch((error: unknown) => this.#fail(error, afterFailedApply(error, this.verb)));
+      .catch((error: unknown) =>
+        this.#fail(error, (reasons) => afterFailedApply(reasons, this.verb)),
+      );
     this.#warn(diagnosticsOf(messages, "warning"));
     terminal.out(this.verb === "destroy" ? "Destroyed.\n" : "Deployed.\n");
     return messages;
@@ -141,22 +162,12 @@ class StackRun {
     terminal.out(`${outputsText(outputs)}${urls}`);
   }
 
-  #afterFailedPlan(): string {
-    const { dependencies, name } = this.stack;
-    if (dependencies.length === 0) return "the plan has failed, so nothing was changed";
-    return `the plan has failed, so stack '${name}' was not changed. It reads the outputs of ${dependencies.join(", ")}; if one is missing, run 'covey deploy ${[...dependencies, name].join(" ")}'`;
-  }
-
-  #fail(error: unknown, sentence: string): never {
+  #fail(error: unknown, adviceOn: (reasons: readonly string[]) => string): never {
     if (!(error instanceof TerraformError)) throw error;
     this.#warn(error.warnings);
-    for (const one of error.reasons) this.#say("Error", one);
-    const lacksValue = error.reasons.some((one) =>
-      one.startsWith("No value for required variable"),
-    );
-    const wayOut =
-      ". Set the variable by TF_VAR_NAME=VALUE, in terraform.tfvars, or by --var NAME=VALUE";
-    throw new Error(`${sentence}${lacksValue ? wayOut : ""}`, { cause: error });
+    for (const one of error.reasons.filter((reason) => !isOfEditedImage(reason)))
+      this.#say("Error", one);
+    throw new Error(adviceOn(error.reasons), { cause: error });
   }
 
   #warn(warnings: readonly string[]): void {
@@ -176,9 +187,7 @@ class StackRun {
   }
 }
 
-function afterFailedApply(error: unknown, verb: Verb): string {
-  return error instanceof TerraformError &&
-    error.reasons.some((one) => one.startsWith("Saved plan "))
-    ? `another deploy has changed the state since this plan, so nothing was applied. Run 'covey ${verb}' again for a new plan`
-    : `the ${verb} has failed. What it has finished stays. Remove the cause, and run 'covey ${verb}' again`;
+function nothingToDestroy({ name }: Stack): string {
+  // A renamed stack has an empty state, and its resources are in the state of its former name.
+  return `Nothing to destroy: the state${name && ` of stack '${printable(name)}'`} has no resources.\n`;
 }

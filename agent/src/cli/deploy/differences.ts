@@ -51,7 +51,7 @@ function isOpened(place: Place): boolean {
 function textOf(before: unknown, after: unknown): string {
   if (isShort(before) && isShort(after)) return `${shown(before)} -> ${shown(after)}`;
   if (before === null || after === null) return before === null ? "added" : "removed";
-  return "changed";
+  return "changed, as --verbose shows";
 }
 
 function shown(value: unknown): string {

@@ -68,7 +68,7 @@ test("the lines that take something away come last, and say what happens to data
     { ...service("moved", {}), previous_address: "covey_service.old" },
   ]);
   expect(lines.split("\n")).toEqual([
-    "> move service moved: only its address in the state changes",
+    "> move service moved: its address in the state was covey_service.old",
     "~ change node n: its agent restarts, and its tasks keep running",
     "! replace aws_instance.x: a change of ami needs a new one",
     '      ami: "1" -> "2"',
@@ -84,7 +84,32 @@ test("a plan says that it undoes a change by hand", () => {
   const undone = service("web", { image: "old" }, { after: { image: "new" } });
   const resource_drift = [service("web", { image: "new" }, { after: { image: "old" } })];
   expect(shown([undone], { resource_drift })).toContain(
-    'image: "old" -> "new" (it has changed since the last deploy)',
+    'image: "old" -> "new" (it was changed outside this program)',
+  );
+});
+
+test("a plan names each job that it runs, and each instance that it stops", () => {
+  const effect = (text: string, more = {}) => ({ after: { effect: text, ...more } });
+  const migrating = { before_update: "migrate", instances: 3 };
+  expect(
+    shown([
+      service("a", migrating, effect("instances are replaced one by one, because env changes")),
+      service("b", migrating, effect("nothing restarts", { instances: 1 })),
+      service("c", migrating, effect("nothing restarts", { instances: 0 })),
+      resource("covey_job", "seed", { image: "a", run_on_deploy: true }, built),
+    ]).match(/^~.*/gm),
+  ).toEqual([
+    "~ change job seed: it runs in this deploy, if its image changes",
+    "~ change service a: instances are replaced one by one, because env changes; job migrate runs first",
+    "~ change service b: 2 instances stop; nothing restarts",
+    "~ change service c: ALL ITS INSTANCES STOP; nothing restarts",
+  ]);
+});
+
+test("a replacement does not hide that it takes an imported thing", () => {
+  const change = { after: {}, actions: ["delete", "create"], importing: {} };
+  expect(shown([resource("aws_instance", "x", {}, change)])).toContain(
+    "! replace aws_instance.x: it exists already, and is imported\n",
   );
 });
 

@@ -1,12 +1,12 @@
 /** Writes a plan for the person who approves it. */
 import { printable } from "../table";
-import type { Plan } from "../terraform/output";
+import { isBetweenStacks, type Plan } from "../terraform/output";
 import { consequenceOf, pausesOf } from "./consequences";
 import { type Difference, differencesOf, pathText } from "./differences";
 import { type Action, type Thing, topOf } from "./things";
 
 /** In the order of the plan, so that the lines which take something away stand next to the question. */
-export const actionWords: Readonly<Record<Action, { sign: string; verb: string }>> = {
+const actionWords: Readonly<Record<Action, { sign: string; verb: string }>> = {
   move: { sign: ">", verb: "move" },
   import: { sign: "<", verb: "import" },
   create: { sign: "+", verb: "add" },
@@ -14,12 +14,6 @@ export const actionWords: Readonly<Record<Action, { sign: string; verb: string }
   forget: { sign: ".", verb: "forget" },
   replace: { sign: "!", verb: "replace" },
   delete: { sign: "-", verb: "remove" },
-};
-
-const onlyInState: Partial<Record<Action, string>> = {
-  move: "only its address in the state changes",
-  import: "the state takes it up as it is",
-  forget: "it leaves the state, and stays as it is",
 };
 
 /** The provider keeps these for itself. A thing's consequence says what follows from them. */
@@ -42,7 +36,12 @@ const byTitle = (a: Thing, b: Thing): number =>
   a.title.localeCompare(b.title, "en", { numeric: true });
 
 function linesOf(thing: Thing, action: Action): string[] {
-  const remarks = [onlyInState[action] ?? consequenceOf(thing), reasonOf(thing)].filter(Boolean);
+  const isLost = action === "create" && thing.drift === true;
+  const remarks = [
+    consequenceOf(thing),
+    ...thing.remarks,
+    isLost && "it was deleted outside this program",
+  ].filter(Boolean);
   const { sign, verb } = actionWords[action];
   const head = `${sign} ${verb} ${thing.title}${remarks.length > 0 ? `: ${printable(remarks.join("; "))}` : ""}`;
   const shown = thing.differences.filter(
@@ -54,16 +53,9 @@ function linesOf(thing: Thing, action: Action): string[] {
   return [head, ...lines.map((line) => `      ${line}`)];
 }
 
-function reasonOf({ action, drift, isTainted, replacing }: Thing): string | undefined {
-  if (action === "create" && drift === true) return "it was deleted outside of this program";
-  if (isTainted) return "its last deploy has failed, or it was tainted";
-  if (replacing.length === 0) return undefined;
-  return `a change of ${[...new Set(replacing)].join(" and ")} needs a new one`;
-}
-
 function differenceText(one: Difference, { drift }: Thing): string {
   const isDrift = drift !== true && drift.has(topOf(one));
-  return `${pathText(one.path)}: ${one.text}${isDrift ? " (it has changed since the last deploy)" : ""}`;
+  return `${pathText(one.path)}: ${one.text}${isDrift ? " (it was changed outside this program)" : ""}`;
 }
 
 function outputLines({ output_changes: changes = {} }: Plan): string[] {
@@ -73,6 +65,7 @@ function outputLines({ output_changes: changes = {} }: Plan): string[] {
       const action = change.actions[0] as Action;
       const [only, other] = action === "update" ? differencesOf(change) : [];
       const { sign, verb } = actionWords[action];
+      if (isBetweenStacks(name)) return `${sign} ${verb} a value that another stack reads`;
       return `${sign} ${verb} output ${printable(name)}${only?.path.length === 0 && !other ? `: ${only.text}` : ""}`;
     });
 }

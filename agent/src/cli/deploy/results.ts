@@ -10,7 +10,7 @@ import { servingOf } from "../../contract/text/domain-words";
 import { balancerOf } from "../../model/balancer/balancer";
 import { errorMessage } from "../../model/error-message";
 import { printable, table } from "../table";
-import type { Message, Outputs } from "../terraform/output";
+import { isBetweenStacks, type Message, type Outputs } from "../terraform/output";
 import type { Clusters } from "./clusters";
 
 type Row = readonly [url: string, service: string, state: string];
@@ -47,7 +47,7 @@ async function rowsOf(names: ReadonlySet<unknown>, client: ApiClient, call: Call
 }
 
 /** The domains of these services, and the other ports that their load balancers open for HTTP. */
-export function urlRows(
+function urlRows(
   services: readonly ServiceView[],
   domains: readonly DomainView[],
   tasks: readonly TaskView[],
@@ -77,8 +77,7 @@ export function urlRows(
 }
 
 export function outputsText(outputs: Outputs): string {
-  // cdktf makes these to pass values between stacks.
-  const own = Object.entries(outputs).filter(([name]) => !name.startsWith("cross-stack-output-"));
+  const own = Object.entries(outputs).filter(([name]) => !isBetweenStacks(name));
   return own
     .map(
       ([name, { sensitive, value }]) =>

@@ -13,9 +13,9 @@ const breaches = (...names: string[]) => ({
 
 test("a verdict tells new risks from standing and ended ones", () => {
   expect(verdict(breaches("old", "mended"), breaches("old", "new"))).toEqual([
-    expect.stringMatching(/^after this deploy, service 'new' would not survive the death of n1/),
+    expect.stringMatching(/^after this change, service 'new' would not survive the death of n1/),
     "as before, a server's death would stop service 'old'.",
-    "this deploy ends the risk for service 'mended'.",
+    "this change ends the risk for service 'mended'.",
   ]);
 });
 
@@ -23,4 +23,10 @@ test("a cluster that cannot be judged is not said to survive", () => {
   expect(verdict(breaches("old"), { breaches: [], unjudged: "n1 is away" })).toEqual([
     "no verdict: n1 is away.",
   ]);
+});
+
+test("a verdict names what survives only by a command", () => {
+  expect(verdict(breaches(), { breaches: [], waiting: breaches("db").breaches })).toContain(
+    "if n1 dies, service 'db' is down until you run a command, which 'covey what-if' names.",
+  );
 });

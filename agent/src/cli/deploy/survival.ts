@@ -1,4 +1,4 @@
-/** Says what a plan does to the answer of `covey what-if`. */
+/** Asks the cluster what a plan means for it: for `covey what-if`, and for the work of other stacks. */
 import type { ApiClient, CallOptions } from "../../contract/index";
 import { plannedChanges, type PlannedResource } from "../../contract/planned-changes";
 import { breachSentence, thingKey, thingTitle } from "../../contract/text/effect-words";
@@ -14,6 +14,9 @@ export async function survivalLines(
   clusters: Clusters,
 ): Promise<string[]> {
   const changed = things.filter(({ action, type }) => action && type.startsWith("covey_"));
+  const leaving = changed.filter(({ type, after }) => type === "covey_cluster" && !after);
+  if (leaving.length > 0)
+    return (await Promise.all(leaving.map((one) => strangersOf(one, things, clusters)))).flat();
   const ofNodes = changed.filter(({ type }) => type === "covey_node");
   if (ofNodes.some(({ before }) => !before))
     return [`what-if: the room of new nodes is not known yet. ${afterwards}`];
@@ -28,6 +31,26 @@ export async function survivalLines(
     }),
   );
   return lines.flat();
+}
+
+/** The work of other stacks ends with the cluster, and no line of this plan has it. */
+async function strangersOf(cluster: Thing, things: readonly Thing[], clusters: Clusters) {
+  const name = String(cluster.before?.["name"]);
+  const own = new Set(things.map(({ before }) => before?.["id"]));
+  const find = async (client: ApiClient, call: CallOptions): Promise<string[]> => {
+    const services = (await client.services(call)).filter(({ retired }) => !retired);
+    const others = services
+      .map(({ spec }) => spec.name)
+      .filter((one) => !own.has(`${name}/${one}`));
+    return others.length > 0
+      ? [
+          `Cluster '${name}' also runs services that are not of this stack, and they stop too: ${others.join(", ")}.`,
+        ]
+      : [];
+  };
+  return clusters
+    .ask(name, find)
+    .catch(() => [`Cluster '${name}' does not say whether other stacks use it.`]);
 }
 
 async function judge(things: readonly Thing[], client: ApiClient, call: CallOptions) {
@@ -53,10 +76,14 @@ export function verdict(before: PromiseView, after: PromiseView): string[] {
   const mended = before.breaches.filter((one) => !next?.has(thingKey(one)));
   const titles = (all: typeof mended): string => all.map(thingTitle).join(", ");
   return [
-    ...fresh.map((one) => `after this deploy, ${breachSentence(one)}.`),
+    ...fresh.map((one) => `after this change, ${breachSentence(one)}.`),
     ...(standing.length > 0 ? [`as before, a server's death would stop ${titles(standing)}.`] : []),
-    ...(mended.length > 0 ? [`this deploy ends the risk for ${titles(mended)}.`] : []),
+    ...(mended.length > 0 ? [`this change ends the risk for ${titles(mended)}.`] : []),
     ...(after.breaches.length === 0 ? ["the cluster survives the death of any one server."] : []),
+    ...(after.waiting ?? []).map(
+      (one) =>
+        `if ${one.nodes.join(" or ")} dies, ${thingTitle(one)} is down until you run a command, which 'covey what-if' names.`,
+    ),
   ];
 }
 

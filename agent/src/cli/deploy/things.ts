@@ -16,11 +16,10 @@ export interface Thing {
   /** An attribute that is wholly or partly unknown has the value `unknown`. */
   readonly after: Values | undefined;
   readonly differences: readonly Difference[];
-  /** The attributes that need a new resource. */
-  readonly replacing: readonly string[];
   /** The attributes that the refresh has found changed; `true`: it has found the resource gone. */
   readonly drift: ReadonlySet<unknown> | true;
-  readonly isTainted: boolean;
+  /** These say what else happens to it in the state, and why it is replaced. */
+  readonly remarks: readonly string[];
 }
 
 export const unknown = Symbol("known only in the deploy");
@@ -44,9 +43,8 @@ export function thingsOf(plan: Plan): Thing[] {
       before: change.before ?? undefined,
       after: change.after ? { ...change.after, ...unknownIn(change.after_unknown) } : undefined,
       differences: ownDifferences(one, action, written.get(address.replace(/\[.*\]$/, ""))),
-      replacing: (change.replace_paths ?? []).map(([name]) => String(name)),
       drift: found?.after === null || new Set(found && differencesOf(found).map(topOf)),
-      isTainted: one.action_reason === "replace_because_tainted",
+      remarks: remarksOn(one),
     };
   });
 }
@@ -83,6 +81,18 @@ function actionOf({ change, previous_address: former }: ResourceChange): Action 
   if (first !== "no-op") return first as Action;
   if (change.importing) return "import";
   return former === undefined ? undefined : "move";
+}
+
+function remarksOn({ change, previous_address: former, ...one }: ResourceChange): string[] {
+  const replacing = new Set(change.replace_paths?.map(([name]) => name));
+  return [
+    change.importing && "it exists already, and is imported",
+    former !== undefined && `its address in the state was ${former}`,
+    one.deposed !== undefined && "this is the old one, which a failed replacement has left",
+    one.action_reason === "replace_because_tainted" &&
+      "its last deploy has failed, or it was tainted",
+    replacing.size > 0 && `a change of ${[...replacing].join(" and ")} needs a new one`,
+  ].filter((remark) => typeof remark === "string");
 }
 
 /** Leaves out the values that a provider only computes anew, such as a version. */

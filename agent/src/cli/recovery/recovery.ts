@@ -51,13 +51,13 @@ export async function recover(
 ): Promise<void> {
   if (files.length > 0 && options.backup !== undefined)
     throw new UsageError("name either a file, or by --backup a backup in the repository");
-  if (options.isRebuild && !options.yes && !world.screen.terminal)
+  if (options.isRebuild && !options.yes && !world.screen.hasKeyboard)
     throw new UsageError("there is no terminal on which to confirm the restore: add --yes");
   const paths = files.map((file) => resolve(world.terminal.folder, file));
   const start = async (scratch: string): Promise<Recovery> => {
     const { terminal } = world;
     terminal.error("covey: running the program\n");
-    const project = namedStack(stacksOfProject(terminal, options), options.stack);
+    const project = namedStack(await stacksOfProject(terminal, options), options.stack);
     const aside = await emptyIfCutOff(project, placeOf(project, terminal));
     if (aside !== undefined)
       terminal.error(`covey: the state was cut off, and is kept as ${aside}\n`);

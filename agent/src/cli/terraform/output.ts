@@ -49,6 +49,8 @@ export interface ValueChange {
 export interface ResourceChange {
   readonly address: string;
   readonly previous_address?: string;
+  /** It is the old object of a replacement that has failed half-way. */
+  readonly deposed?: string;
   readonly mode: string;
   readonly type: string;
   readonly action_reason?: string;
@@ -93,4 +95,9 @@ function placeOf({ address, range }: Diagnostic): string {
   if (address !== undefined) return `\nwith ${address}`;
   const isWritten = range && !range.filename.endsWith("cdk.tf.json");
   return isWritten ? `\nin ${range.filename}, line ${range.start.line}` : "";
+}
+
+/** cdktf makes such outputs to pass values between stacks. */
+export function isBetweenStacks(output: string): boolean {
+  return output.startsWith("cross-stack-output-");
 }

@@ -78,6 +78,8 @@ function follower(file: number, onLine: Run["onLine"]): () => void {
   };
 }
 
+const codeOf = (signal: NodeJS.Signals): number => 128 + constants.signals[signal];
+
 /** Turns signals into one interrupt of Terraform. Only a second Ctrl-C is a second interrupt. */
 function holdSignals(interrupt: () => void, tell: Run["tell"]) {
   let first: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined;
@@ -88,10 +90,9 @@ function holdSignals(interrupt: () => void, tell: Run["tell"]) {
     first = { signal, atMs: performance.now() };
     tell("Terraform stops and saves its state. Another Ctrl-C ends it at once, without that");
   };
-  // For example, the reader of this command's output has gone.
+  // The reader of this command's output has gone. Terraform goes on, and its result is not known.
   const onExit = (): void => {
-    if (!first) interrupt();
-    process.exitCode = 1;
+    process.exitCode = first ? codeOf(first.signal) : 1;
   };
   const held = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => {
     const others = process.listeners(signal);
@@ -102,7 +103,7 @@ function holdSignals(interrupt: () => void, tell: Run["tell"]) {
   process.on("exit", onExit);
   return {
     throwIfAny(): void {
-      if (first) throw new Interrupted(128 + constants.signals[first.signal]);
+      if (first) throw new Interrupted(codeOf(first.signal));
     },
     release(): void {
       process.off("exit", onExit);

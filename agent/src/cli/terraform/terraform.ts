@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join, resolve } from "node:path";
+import { textOf } from "../../lib/files/index";
 import { removing } from "../backup/file";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
@@ -37,6 +38,8 @@ export function withScratch<T>(work: (scratch: string) => Promise<T>): Promise<T
 export class Terraform {
   readonly #program: string;
   readonly #planFile: string;
+  /** OpenTofu needs variables to open an encrypted state or plan. Terraform refuses them there. */
+  #forState: readonly string[] = [];
 
   constructor(
     private readonly stack: Stack,
@@ -49,22 +52,22 @@ export class Terraform {
 
   /** The state's JSON; empty if there is none. */
   async state(): Promise<string> {
-    return (await this.#run(["state", "pull"])).stdout;
+    return (await this.#run(["state", "pull", ...this.#forState])).stdout;
   }
 
   async outputs(): Promise<Outputs> {
-    return JSON.parse((await this.#run(["output", "-json"])).stdout) as Outputs;
+    return JSON.parse((await this.#run(["output", "-json", ...this.#forState])).stdout) as Outputs;
   }
 
   async forget(address: string): Promise<void> {
-    await this.#run(["state", "rm", lockWait, address]);
+    await this.#run(["state", "rm", lockWait, ...this.#forState, address]);
   }
 
   /** Writes a state in the place of an empty one. */
   async push(state: string): Promise<void> {
     const file = `${this.#planFile}.tfstate`;
     writeFileSync(file, state, { mode: 0o600 });
-    await this.#run(["state", "push", lockWait, file]);
+    await this.#run(["state", "push", lockWait, ...this.#forState, file]);
   }
 
   /** Saves a plan for `shown` and `apply`. */
@@ -80,16 +83,21 @@ export class Terraform {
       await this.#init();
       return this.#run(all, extras);
     });
+    const { written } = this.stack;
+    if (written && textOf(written.file) !== written.text)
+      throw new Error(
+        `another command has run the program meanwhile, and has overwritten ${written.file}. Repeat this command when that one has ended`,
+      );
     return { hasChanges: status === 2, messages: messagesIn(stdout) };
   }
 
   async shown(): Promise<Plan> {
-    return JSON.parse((await this.#run(["show", "-json", this.#planFile])).stdout) as Plan;
+    return JSON.parse(await this.#show("-json")) as Plan;
   }
 
   /** The saved plan in Terraform's own words. */
-  async shownAsText(): Promise<string> {
-    return (await this.#run(["show", "-no-color", this.#planFile])).stdout;
+  shownAsText(): Promise<string> {
+    return this.#show("-no-color");
   }
 
   /** Applies the saved plan. Terraform refuses if the state has changed since. */
@@ -105,8 +113,13 @@ export class Terraform {
     return messagesIn(stdout);
   }
 
+  async #show(form: string): Promise<string> {
+    return (await this.#run(["show", form, ...this.#forState, this.#planFile])).stdout;
+  }
+
   async #init(): Promise<void> {
-    const init = (...words: string[]) => this.#run(["init", "-no-color", ...words]);
+    const init = (...words: string[]) =>
+      this.#run(["init", "-no-color", ...this.stack.variables, ...words]);
     this.#tell("setting up Terraform's providers and backend");
     await init().catch((error: unknown) => {
       // The program has changed a provider's version. cdktf then upgrades too.
@@ -128,6 +141,9 @@ export class Terraform {
       onLine,
     });
     const [command] = words;
+    // The first line of a plan names the program's version.
+    if (command === "plan" && /^.*"tofu":/.test(ended.stdout))
+      this.#forState = this.stack.variables;
     // Terraform's log goes there, and the report of a crash.
     if (onLine) this.terminal.error(ended.stderr);
     // A crash also ends with 2, but leaves no summary.
@@ -146,7 +162,7 @@ export class Terraform {
         `${lock.who ?? "another Terraform"} has locked the state. Wait until that Terraform has ended, and repeat this command. If it was killed, first run '${this.#command(`force-unlock -force ${lock.id}`)}'`,
       );
     this.#tell("a killed Terraform of yours has left its lock, which is removed");
-    await this.#run(["force-unlock", "-force", lock.id]);
+    await this.#run(["force-unlock", "-force", ...this.#forState, lock.id]);
   }
 
   #command(words: string): string {

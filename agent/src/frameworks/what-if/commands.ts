@@ -71,7 +71,11 @@ export const whatIfFramework: BuiltInFramework<WhatIfCommands> = {
     judgeSurvival: {
       ...reading,
       doing: () => "ask whether the cluster survives a server",
-      only: (view, sees) => ({ ...view, breaches: seenOf(view.breaches, sees) }),
+      only: (view, sees) => ({
+        ...view,
+        breaches: seenOf(view.breaches, sees),
+        ...(view.waiting && { waiting: seenOf(view.waiting, sees) }),
+      }),
     },
     survival: { ...reading, only: unfiltered, doing: () => "see the cluster's promise" },
     putSurvival: {

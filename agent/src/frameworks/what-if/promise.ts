@@ -10,17 +10,24 @@ import { type PlannedChanges, settle } from "./settle";
 import type { Snapshot } from "./snapshot";
 import { Survey } from "./survey";
 
+type Found = Breach & { nodes: string[] };
+
 export function* judgePromise(present: Snapshot, changes?: PlannedChanges): Steps<PromiseView> {
   const unjudged = whyUnjudged(present, changes?.removed.nodes ?? []);
   if (unjudged !== undefined) return { unjudged, breaches: [] };
   const survey = yield* Survey.of(yield* settle(present, changes));
   const witnesses = yield* witnessesOf(survey);
-  const breaches = new Map<string, Breach & { nodes: string[] }>();
+  const [breaches, waiting] = [new Map<string, Found>(), new Map<string, Found>()];
   for (const node of survey.snapshot.nodes)
-    for (const effect of yield* ownEffects(survey, witnesses, [node]))
-      if (effect.breaksPromise)
-        breaches.getOrInsert(thingKey(effect), { ...effect, nodes: [] }).nodes.push(node);
-  return { breaches: [...breaches.values()] };
+    for (const effect of yield* ownEffects(survey, witnesses, [node])) {
+      const waits = effect.recovery !== undefined && !effect.isExcused;
+      const list = effect.breaksPromise ? breaches : waits ? waiting : undefined;
+      list?.getOrInsert(thingKey(effect), { ...effect, nodes: [] }).nodes.push(node);
+    }
+  return {
+    breaches: [...breaches.values()],
+    ...(waiting.size > 0 && { waiting: [...waiting.values()] }),
+  };
 }
 
 /** A cluster that lacks a server is using its promise, and that server has a problem of its own. */
