@@ -25,10 +25,9 @@ import { withScratch } from "./scratch";
 const release = "758c0b95";
 const tasks = 10;
 const lineBytes = 160;
-const linesOfTask = 2 ** 30 / lineBytes / tasks;
 const spanMs = 6 * 86_400_000;
 /** One line of each task has it. */
-const wanted = "id=7f3c9a1e5b2d4c68";
+export const wanted = "id=7f3c9a1e5b2d4c68";
 const restMs = 30_000;
 /** An agent does some of its work once a minute. */
 const sampleMs = 60_000;
@@ -67,10 +66,10 @@ async function withAgents(
   }
 }
 
-function* requestLines(): Generator<LogNews> {
+function* requestLines(linesOfTask: number): Generator<LogNews> {
   const fromMs = Date.now() - spanMs;
   const lineOf = (number: number, random: string): PlacedLine => {
-    const id = number === 333_333 ? wanted : `id=${random}`;
+    const id = number === Math.floor(linesOfTask / 2) ? wanted : `id=${random}`;
     const text = `INFO request ${id} method=GET path=/shop/items/${(number * 7919) % 10_007} status=200 ms=${number % 311} agent="Mozilla/5.0 (X11; Linux x86_64)" city=Zürich`;
     const time = outputTimeOf(fromMs + (number / linesOfTask) * spanMs);
     return {
@@ -90,8 +89,8 @@ function* requestLines(): Generator<LogNews> {
   }
 }
 
-/** Gives n1 the logs, and makes it the master. Returns the files. */
-async function fill(cluster: LocalAgents): Promise<string[]> {
+/** Gives n1 so many bytes of logs of the service `web`, and makes it the master. Returns the files. */
+export async function fillLogs(cluster: LocalAgents, bytes: number): Promise<string[]> {
   const root = join(cluster.agent("n1").dataDir, "task-logs");
   await cluster.kill("n1");
   const store = new LogStore({
@@ -100,8 +99,12 @@ async function fill(cluster: LocalAgents): Promise<string[]> {
     gzip: systemGzip,
     budgetMiB: undefined,
   });
+  // Each call has tasks of its own, because the lines of one task never go back in time.
+  const version = randomBytes(4).toString("hex");
   const write = (_: unknown, index: number): Promise<void> =>
-    new TaskWriter(store, `web.v1.${index}`).copy({ after: () => Readable.from(requestLines()) });
+    new TaskWriter(store, `web.${version}.${index}`).copy({
+      after: () => Readable.from(requestLines(bytes / lineBytes / tasks)),
+    });
   await Promise.all(Array.from({ length: tasks }, write));
   cluster.start("n1");
   await cluster.attached("n1");
@@ -119,7 +122,7 @@ async function searchFigures(
   rounds: number,
   signal: AbortSignal,
 ): Promise<Figure[]> {
-  const files = await fill(cluster);
+  const files = await fillLogs(cluster, 2 ** 30);
   await sleep(restMs, undefined, { signal });
   const figures: Figure[] = [];
   const costs = await costsOf("searches", cluster, async () => {

@@ -34,6 +34,7 @@ import { runPostgresArchiveBench } from "./postgres-archive";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
 import { runSharingBench } from "./sharing/sharing";
+import { runWidthBench } from "./width/width";
 import { runAgentCostBench } from "./worker/agent-cost";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
@@ -282,6 +283,12 @@ const benches: readonly Bench[] = [
       "three real agents: a search of 1 GiB beside zgrep, a flood of output, an idle node beside 0.4.0",
     defaultRounds: 3,
     run: runLogsBench,
+  },
+  {
+    name: "width",
+    about: "three real agents: each reading command, route and page, locally and through SSH",
+    defaultRounds: 3,
+    run: runWidthBench,
   },
   {
     name: "agent-cost",
