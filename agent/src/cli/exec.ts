@@ -61,13 +61,13 @@ async function exec(
     ...(own && { size: own.size() }),
   };
   const client = clientOf(reach);
-  const open = (id: string) => ExecConnection.open(reach, id, input);
+  const open = (id: string, node?: string) => ExecConnection.open(reach, id, input, node);
   const running = await withTask(task, client, {}, open)
     .catch(async (error: unknown) => {
       const chosen = error instanceof SeveralTasks && (await choose(reach, client, task, error));
       if (!chosen) throw error;
       terminal.error(`covey: ${chosen.name} is task ${chosen.task} on ${chosen.node}\n`);
-      return open(chosen.task);
+      return open(chosen.task, chosen.node);
     })
     .finally(() => client.close());
   return relay(running, screen, { interactive, own });

@@ -94,7 +94,7 @@ function checkEnd(until: string, { since = "", follow }: LogsOptions): void {
     );
 }
 
-/** The name may be that of a task, a service, a job or a removed service, in this order. */
+/** The name may be that of a service, a task, a job or a removed service, in this order. */
 async function logsOf(
   client: ApiClient,
   name: string,

@@ -26,9 +26,18 @@ export class ExecConnection {
     private readonly fate: string,
   ) {}
 
-  /** Throws ApiError if the cluster refuses, UnreachableError if no agent answers. */
-  static async open(reach: AnyReach, task: string, input: ExecInput): Promise<ExecConnection> {
-    const socket = await openWebSocket(reach, `/v1/tasks/${encodeURIComponent(task)}/exec`);
+  /**
+   * Throws ApiError if the cluster refuses, UnreachableError if no agent answers.
+   * @param node the task's, which spares the way through the master
+   */
+  static async open(
+    reach: AnyReach,
+    task: string,
+    input: ExecInput,
+    node?: string,
+  ): Promise<ExecConnection> {
+    const at = node === undefined ? "" : `?at=${encodeURIComponent(node)}`;
+    const socket = await openWebSocket(reach, `/v1/tasks/${encodeURIComponent(task)}/exec${at}`);
     socket.send(JSON.stringify(input));
     return ExecConnection.over(socket, "the command may still be running");
   }
