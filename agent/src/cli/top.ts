@@ -5,9 +5,6 @@ import { errorMessage } from "../model/error-message";
 import type { Question } from "./question";
 import { cell, table } from "./table";
 
-/** How many tasks are asked at once. */
-const atOnce = 16;
-
 interface Used {
   readonly task: TaskView;
   /** undefined: the task's agent did not answer. */
@@ -45,21 +42,20 @@ function explainMissing(error: unknown): string {
   return isUsual ? "" : `\nThe request figures are missing: ${errorMessage(error)}\n`;
 }
 
-/** A task that cannot be asked, perhaps because it is ending, does not affect the others. */
 async function askAll(
   client: ApiClient,
   service: string | undefined,
   call: CallOptions,
 ): Promise<readonly Used[]> {
-  const tasks = await client.tasks(service, call);
-  const left = tasks.filter(({ state }) => state === "TASK_RUNNING" || state === "TASK_KILLING");
-  const used: Used[] = [];
-  const one = async (): Promise<void> => {
-    for (let task = left.shift(); task; task = left.shift())
-      used.push({ task, stats: await client.taskStats(task.id, call).catch(() => undefined) });
-  };
-  await Promise.all(Array.from({ length: atOnce }, one));
-  return used.sort((a, b) => (b.stats?.cpus ?? -1) - (a.stats?.cpus ?? -1));
+  const [tasks, all] = await Promise.all([
+    client.tasks(service, call),
+    client.listStats({ service }, call),
+  ]);
+  const byTask = new Map(all.map((stats) => [stats.task, stats]));
+  return tasks
+    .filter(({ state }) => state === "TASK_RUNNING" || state === "TASK_KILLING")
+    .map((task) => ({ task, stats: byTask.get(task.id) }))
+    .sort((a, b) => (b.stats?.cpus ?? -1) - (a.stats?.cpus ?? -1));
 }
 
 function show(used: readonly Used[]): string {

@@ -169,6 +169,10 @@ export const api = {
   }).answers(),
   /** One page of a search in the last week's output of services and jobs, merged by time. */
   searchLogs: get("/v1/logs", { ...agent, query: "logSearchSchema" }).answers<LogPage>(),
+  /** The present use of all tasks, or of a service's. Takes two seconds, however many they are. */
+  listStats: get("/v1/stats", { ...agent, query: "serviceFilterSchema" }).answers<
+    TaskStatsView[]
+  >(),
   /** Takes two seconds, because the engine measures twice. */
   readStats: get("/v1/tasks/:id/stats", {
     of: "task",

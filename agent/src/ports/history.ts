@@ -8,6 +8,7 @@ import type {
   UsageRange,
   UsageView,
 } from "../contract/history";
+import type { TaskStatsView } from "../contract/task";
 import type { FailedRequest, Tally } from "../model/requests";
 
 export type { UsageFigures, UsagePoint, UsageRange, UsageView };
@@ -59,6 +60,9 @@ export interface ServiceTotals {
   readonly requests: Tally | undefined;
 }
 
+/** A task's present use. Its role decides who may see it. */
+export type TaskStats = TaskStatsView & { readonly role: string };
+
 /** The calls between agents. They travel as JSON, so fields may be added but not changed. */
 export interface HistoryCalls {
   /** Takes the caller's rows, and answers with the time of the last one that is kept. */
@@ -69,12 +73,15 @@ export interface HistoryCalls {
   ];
   keepRequests: HistoryCalls["keepUsage"];
   recentRequests: [object, { readonly counts: readonly RecentCounts[] }];
+  taskStats: [{ readonly service: string | undefined }, { readonly tasks: readonly TaskStats[] }];
 }
 
 /** The API's path to what all nodes keep. */
 export interface History {
   usage(subject: UsageSubject, range: UsageRange): Promise<UsageView>;
   requests(): Promise<RequestsView>;
+  /** Leaves out the tasks that cannot be measured. Without a service: all tasks. */
+  stats(service: string | undefined): Promise<TaskStats[]>;
 }
 
 export interface MeterReading {

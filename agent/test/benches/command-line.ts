@@ -13,6 +13,7 @@ import type { SelfTestControl } from "../../src/ports/self-test";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
 import { MemoryDisk } from "../fakes/memory-disk";
+import { noHistory } from "../../src/api/http/history-routes";
 import { ScriptedOutput } from "../fakes/scripted-output";
 import { silentLog } from "../fakes/silent-log";
 
@@ -79,6 +80,7 @@ export class CommandLine {
       tls: certificates.tls,
       log: silentLog,
       output,
+      history: { ...noHistory, stats: () => Promise.resolve(output.stats("n1")) },
       ...more,
       console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
     });

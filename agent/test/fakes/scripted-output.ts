@@ -1,5 +1,8 @@
+import type { TaskStats } from "../../src/ports/history";
 import { outputTimeOf } from "../../src/ports/output-copies";
 import type { OutputLine, OutputQuery, TaskOutput, TaskUsage } from "../../src/ports/task-output";
+
+const usage = { cpus: 0.5, memMiB: 12.25, memLimitMiB: 64, pids: 3 };
 
 /** One node's tasks and their output. A followed log continues until its signal aborts or `finish`. */
 export class ScriptedOutput implements TaskOutput {
@@ -44,8 +47,11 @@ export class ScriptedOutput implements TaskOutput {
 
   usage(taskId: string): Promise<TaskUsage | undefined> {
     if (this.fails) return Promise.reject(this.fails);
-    const usage = { cpus: 0.5, memMiB: 12.25, memLimitMiB: 64, pids: 3 };
     return Promise.resolve(this.said.has(taskId) ? usage : undefined);
+  }
+
+  stats(node: string): TaskStats[] {
+    return [...this.said.keys()].map((task) => ({ task, node, role: this.role, ...usage }));
   }
 
   /** The task has ended, having said nothing but these words. */

@@ -9,5 +9,6 @@ export const historyService: PeerService<HistoryCalls> = {
     readUsage: jsonCall,
     keepRequests: jsonCall,
     recentRequests: jsonCall,
+    taskStats: jsonCall,
   },
 };

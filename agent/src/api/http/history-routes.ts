@@ -1,6 +1,6 @@
 /** The last week. Any agent answers, also without a master, and also for what has been removed. */
 import type { FastifyRequest } from "fastify";
-import { usageSchema } from "../../contract/requests";
+import { serviceFilterSchema, usageSchema } from "../../contract/requests";
 import { api } from "../../contract/routes";
 import { servicesRole } from "../../model/sharing/role";
 import type { History } from "../../ports/history";
@@ -37,6 +37,14 @@ export const historyRoutes: readonly TaskRoute[] = [
     },
   },
   {
+    ...api.listStats,
+    answer: async ({ guard, history }: TaskWorld, request: FastifyRequest): Promise<unknown> => {
+      const access = guard.accessOf(request.raw);
+      const all = await history.stats(parseQuery(serviceFilterSchema, request).service);
+      return all.flatMap(({ role, ...stats }) => (maySee(access, role, stats.task) ? stats : []));
+    },
+  },
+  {
     ...api.nodeUsage,
     answer: ({ history }: TaskWorld, request: FastifyRequest): Promise<unknown> =>
       history.usage(
@@ -58,6 +66,7 @@ export const noInstances: InstanceCopies = {
 };
 
 export const noHistory: History = {
+  stats: () => Promise.resolve([]),
   requests: () => Promise.resolve({ services: [], silent: [] }),
   usage: () => Promise.resolve({ fromMs: 0, toMs: 0, stepMs: 0, points: [], silent: [] }),
 };

@@ -31,6 +31,10 @@ beforeAll(async () => {
     history: {
       ...noHistory,
       requests: () => Promise.resolve({ services, silent: [] }),
+      stats: () =>
+        Promise.resolve(
+          services.map(({ service }) => ({ task: `${service}.v1.a`, role: "services" })),
+        ),
     } as unknown as History,
   });
   await api.listen(address, 0);
@@ -44,6 +48,10 @@ afterAll(async () => {
 
 it("sees only the requests of its own services", async () => {
   expect((await preview.requests()).services).toEqual([{ service: "pr-1-web" }]);
+});
+
+it("sees only the use of its own tasks", async () => {
+  expect(await preview.listStats({})).toEqual([{ task: "pr-1-web.v1.a" }]);
 });
 
 it("takes no step towards new secrets", async () => {

@@ -7,6 +7,7 @@ import type {
   HistoryCalls,
   RecentCounts,
   RequestsView,
+  TaskStats,
   UsageRange,
   UsageSubject,
   UsageView,
@@ -49,6 +50,11 @@ export class ClusterHistory implements History {
       }),
     );
     return { services: services.sort((a, b) => b.perSecond - a.perSecond), silent };
+  }
+
+  async stats(service: string | undefined): Promise<TaskStats[]> {
+    const { answers } = await this.neighbours.askAll("taskStats", { service });
+    return answers.flatMap(({ tasks }) => tasks);
   }
 
   async recentCounts(among: readonly string[]): Promise<RecentCounts[]> {

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { HistoryBench } from "../../../test/benches/history-bench";
 import { someOf } from "../../../test/share";
+import { taskLabels } from "../../model/task/task-labels";
 import { dayMs } from "../../ports/history";
 
 let bench: HistoryBench;
@@ -16,6 +17,16 @@ async function crash(task: string, ...lines: string[]): Promise<void> {
   bench.n1.run(task).write(...lines);
   await bench.n1.end(task);
 }
+
+it("measures any number of tasks in the same seconds, and leaves out one that hangs", async () => {
+  const labels = { [taskLabels.service]: "web" };
+  for (let index = 0; index < 100; index++) bench.n2.run(`web.v1.${index}`, { labels });
+  bench.n1.run("web.v1.hangs", { labels }).statsMs = 60_000;
+  bench.n1.run("api.v1.a");
+  const asked = Promise.all([bench.history.stats("web"), bench.history.stats(undefined)]);
+  await bench.clock.advanceSettled(3900);
+  expect((await asked).map(({ length }) => length)).toEqual([100, 101]);
+});
 
 describe("usage", () => {
   it("sums a service over its nodes, counts copies once, and keeps a peak", async () => {

@@ -47,6 +47,7 @@ export function simulatedPast(world: ClusterWorld): History {
       return { ...view, requests: pastRequests(subject.name, view, clock.wallMs()) };
     },
     requests: () => Promise.resolve({ services: [], silent: [] }),
+    stats: () => Promise.resolve([]),
   };
 }
 

@@ -51,7 +51,7 @@ const verdicts = {
     whyFramework supply teardown role putRole deleteRole principals digestKey putPrincipal deletePrincipal
     network putSurvival deleteSurvival fence putFence deleteFence`),
   /** Simulated agents lack these parts, so `api/http/scopes.test.ts` has them. */
-  apart: words("secrets putSecrets selfTest putPiece requests"),
+  apart: words("secrets putSecrets selfTest putPiece requests listStats"),
   /** A test below has it. */
   stream: ["events"],
 };
