@@ -169,7 +169,7 @@ export const api = {
   }).answers(),
   /** One page of a search in the last week's output of services and jobs, merged by time. */
   searchLogs: get("/v1/logs", { ...agent, query: "logSearchSchema" }).answers<LogPage>(),
-  /** The present use of all tasks, or of a service's. Takes two seconds, however many they are. */
+  /** The present use of all tasks, or of a service's. Takes a second, however many they are. */
   listStats: get("/v1/stats", { ...agent, query: "serviceFilterSchema" }).answers<
     TaskStatsView[]
   >(),

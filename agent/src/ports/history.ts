@@ -90,8 +90,14 @@ export interface MeterReading {
   readonly memMiB: number;
 }
 
+/** undefined: the kernel does not count it. */
+export interface ContainerReading extends MeterReading {
+  readonly memLimitMiB?: number | undefined;
+  readonly pids?: number | undefined;
+}
+
 export interface Meters {
   machine(): MeterReading;
   /** By id. Leaves out the containers that cannot be measured. */
-  containers(ids: readonly string[]): Promise<ReadonlyMap<string, MeterReading>>;
+  containers(ids: readonly string[]): Promise<ReadonlyMap<string, ContainerReading>>;
 }

@@ -3,7 +3,6 @@ import type { RequestReport } from "../../src/model/requests";
 import type { TaskRecord, TaskSpec, TaskState } from "../../src/model/task/task";
 import { NodeHistory } from "../../src/node/history/node-history";
 import { NodeLogs } from "../../src/node/logs/node-logs";
-import { sleep } from "../../src/ports/clock";
 import type { History, MeterReading } from "../../src/ports/history";
 import type { InstanceCopies } from "../../src/ports/instance-copies";
 import type { OutputQuery } from "../../src/ports/task-output";
@@ -18,8 +17,8 @@ import { member, taskSpec, taskStatus } from "../samples/specs";
 class Container {
   startedAtMs: number;
   memMiB = 40;
-  /** How long the engine takes to measure it. */
-  statsMs = 2000;
+  /** The engine does not answer about it. */
+  hangs = false;
   /** The reports of a load balancer, for the last agent that has followed them. */
   reports: PassThrough | undefined;
 
@@ -86,15 +85,12 @@ class Machine {
       ...world,
       meters: {
         machine: () => ({ cpuMs: clock.nowMs(), memMiB: 1000 }),
-        containers: () =>
-          Promise.resolve(new Map([...this.containers].map(([id, one]) => [id, one.reading()]))),
-      },
-      output: {
-        usage: async (id) => {
-          const container = this.containers.get(id);
-          await sleep(clock, container?.statsMs ?? 0);
-          return container && { cpus: 0.25, memMiB: container.memMiB, memLimitMiB: 64, pids: 1 };
-        },
+        containers: (ids) =>
+          ids.some((id) => this.containers.get(id)?.hangs)
+            ? new Promise(() => undefined)
+            : Promise.resolve(
+                new Map([...this.containers].map(([id, one]) => [id, one.reading()])),
+              ),
       },
       followReports: (id) => this.containers.get(id)?.follow() ?? new PassThrough().end(),
       ask: async (node, call, request) =>

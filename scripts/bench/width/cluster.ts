@@ -26,19 +26,25 @@ export async function fillSmall(agents: LocalAgents, signal: AbortSignal): Promi
       const { state } = await client.run("hello", run);
       return state === "succeeded";
     });
-    const [task] = await client.tasks("web");
-    return { task: task?.id ?? "", job: "hello", run };
+    return { task: await instanceOfWeb(client), job: "hello", run };
   });
 }
 
-/** Returns the job that has the most runs. */
-export async function fillLarge(agents: LocalAgents, signal: AbortSignal): Promise<string> {
+/** Adds services, runs and logs. */
+export async function fillLarge(
+  agents: LocalAgents,
+  signal: AbortSignal,
+): Promise<Pick<Subjects, "task" | "job">> {
   await fillLogs(agents, large.logBytes);
   const jobs = numbers(large.jobs).map((index) => `report-${index}`);
   await runOften(agents, jobs, signal);
   const services = numbers(large.services - 1).map((index) => `app-${index}`);
   await agents.withClient((client) => serve(client, services, { instances: 1, signal }));
-  return jobs[0] ?? "";
+  return { task: await agents.withClient(instanceOfWeb), job: jobs[0] ?? "" };
+}
+
+async function instanceOfWeb(client: ApiClient): Promise<string> {
+  return (await client.tasks("web")).find(({ state }) => state === "TASK_RUNNING")?.id ?? "";
 }
 
 async function serve(

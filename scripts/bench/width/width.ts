@@ -65,7 +65,7 @@ export function runWidthBench(rounds: number): Promise<Figure[]> {
     };
     const subjects = await fillSmall(agents, signal);
     await sweep("small", subjects);
-    await sweep("large", { ...subjects, job: await fillLarge(agents, signal) });
+    await sweep("large", { ...subjects, ...(await fillLarge(agents, signal)) });
     return figures.sort((a, b) => median(b.samples) - median(a.samples));
   });
 }

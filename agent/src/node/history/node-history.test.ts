@@ -18,14 +18,16 @@ async function crash(task: string, ...lines: string[]): Promise<void> {
   await bench.n1.end(task);
 }
 
-it("measures any number of tasks in the same seconds, and leaves out one that hangs", async () => {
+it("measures any number of tasks in the same second, and leaves out one that hangs", async () => {
   const labels = { [taskLabels.service]: "web" };
   for (let index = 0; index < 100; index++) bench.n2.run(`web.v1.${index}`, { labels });
-  bench.n1.run("web.v1.hangs", { labels }).statsMs = 60_000;
+  bench.n1.run("web.v1.hangs", { labels }).hangs = true;
   bench.n1.run("api.v1.a");
   const asked = Promise.all([bench.history.stats("web"), bench.history.stats(undefined)]);
   await bench.clock.advanceSettled(3900);
-  expect((await asked).map(({ length }) => length)).toEqual([100, 101]);
+  const [ofWeb, all] = await asked;
+  expect([ofWeb.length, all.length]).toEqual([100, 101]);
+  expect(all[0]).toMatchObject({ task: "api.v1.a", node: "n1", role: "services", cpus: 0.25 });
 });
 
 describe("usage", () => {

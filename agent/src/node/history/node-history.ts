@@ -1,12 +1,10 @@
 import type { RequestReport } from "../../model/requests";
-import { isTerminal, type TaskRecord } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
+import type { TaskRecord } from "../../model/task/task";
 import type { FollowReports } from "../../ports/balancer";
 import { withinMs } from "../../ports/clock";
-import type { HistoryCalls, Meters, TaskStats } from "../../ports/history";
+import type { HistoryCalls, Meters } from "../../ports/history";
 import type { Log } from "../../ports/log";
 import type { Shelf } from "../../ports/shelf";
-import type { TaskOutput } from "../../ports/task-output";
 import { Chores } from "../kit/chores";
 import { type Answers, type Ask, Neighbours, type NeighboursWorld } from "../kit/neighbours";
 import { ClusterHistory } from "./cluster-history";
@@ -16,6 +14,7 @@ import { RequestRecorder } from "./requests/request-recorder";
 import { RowKeeper } from "./row-keeper";
 import { RowWriter } from "./row-writer";
 import { ServiceCounters } from "./service-counters";
+import { taskStats } from "./task-stats";
 import { UsageRecorder } from "./usage-recorder";
 import { UsageSampler } from "./usage-sampler";
 
@@ -24,7 +23,6 @@ export interface HistoryWorld extends NeighboursWorld {
   readonly shelves: Readonly<Record<"usage" | "requests", Shelf>>;
   readonly followReports: FollowReports;
   readonly meters: Meters;
-  readonly output: Pick<TaskOutput, "usage">;
   /** Calls another node. */
   readonly ask: Ask<HistoryCalls>;
   /** undefined: the agent does not know its tasks yet. */
@@ -38,8 +36,6 @@ interface Rows {
 
 /** Room for about 300 services on one node, and for the requests to 500. */
 const dayBytes = { usage: 4 * 1024 ** 2, requests: 16 * 1024 ** 2 } as const;
-/** The engine needs two seconds, and the node that asks waits for four. */
-const statsWithinMs = 3500;
 const stopWithinMs = 2000;
 const sampleEveryMs = 60_000;
 const tidyEveryMs = 3_600_000;
@@ -67,7 +63,7 @@ export class NodeHistory {
       lastMs: await this.requests.keeper.keep(node, rows),
     }),
     recentRequests: () => Promise.resolve({ counts: this.recent.all() }),
-    taskStats: async ({ service }) => ({ tasks: await this.stats(service) }),
+    taskStats: async ({ service }) => ({ tasks: await taskStats(this.world, service) }),
   };
 
   constructor(private readonly world: HistoryWorld) {
@@ -125,20 +121,6 @@ export class NodeHistory {
     // A node that is removed takes its disk along.
     const shared = withinMs(this.world.clock, stopWithinMs, this.storeRequests(Infinity));
     await Promise.allSettled([this.recorder.closeRow(), shared]);
-  }
-
-  /** All at once, because the engine measures them in the same seconds. One that hangs is left out. */
-  private async stats(service: string | undefined): Promise<TaskStats[]> {
-    const { clock, output, self: node } = this.world;
-    const found: TaskStats[] = [];
-    const measured = (this.world.tasks() ?? []).map(async ({ spec, status }) => {
-      const isAsked = service === undefined || spec.labels[taskLabels.service] === service;
-      if (!isAsked || isTerminal(status.state)) return;
-      const usage = await output.usage(spec.id);
-      if (usage) found.push({ task: spec.id, node, role: spec.role ?? spec.framework, ...usage });
-    });
-    await withinMs(clock, statsWithinMs, Promise.allSettled(measured));
-    return [...found];
   }
 
   private count(balancer: string, reports: readonly RequestReport[]): void {

@@ -2,7 +2,6 @@ import { join } from "node:path";
 import { openShelf } from "../../adapters/disk/shelf";
 import { connectMeters } from "../../adapters/docker/tasks/meters";
 import { connectDockerExec } from "../../adapters/docker/tasks/task-exec";
-import { connectDockerOutput } from "../../adapters/docker/tasks/task-output";
 import { balancerReports } from "../../adapters/haproxy/reports";
 import { systemClock } from "../../adapters/system/clock";
 import { historyService } from "../../api/grpc/history-service";
@@ -28,7 +27,6 @@ export function historyPart({ config, docker, log, peers, node }: PartContext): 
     shelves: { usage: shelf("usage"), requests: shelf("requests") },
     followReports: balancerReports(connectDockerExec(docker)),
     meters: connectMeters(docker),
-    output: connectDockerOutput(docker),
     ask: (name, call, request) => client.call(name, call, request),
     tasks: () => node().tasks(),
   });

@@ -1,9 +1,9 @@
 /** Reads Linux' own counters, which costs far less than the engine's statistics. */
 import { readFileSync } from "node:fs";
-import type { MeterReading } from "../../../ports/history";
+import type { ContainerReading, MeterReading } from "../../../ports/history";
 
 /** Reads the container of this id. undefined: it has no cgroup at the expected place. */
-export type CgroupReader = (id: string) => MeterReading | undefined;
+export type CgroupReader = (id: string) => ContainerReading | undefined;
 
 const mebibyte = 1024 * 1024;
 /** `/proc/stat` counts in USER_HZ, which is 100 wherever Node.js runs. */
@@ -41,21 +41,25 @@ export function cgroupNames(id: string, pid: number, root: string): ((id: string
   return prefixes.map((prefix) => (one) => `${prefix}${one}${after}`);
 }
 
-function readV2(mount: string, group: string): MeterReading {
+function readV2(mount: string, group: string): ContainerReading {
   const file = (name: string): string => textOf(`${mount}/${group}/${name}`);
   const cache = numberIn(file("memory.stat"), /^inactive_file (\d+)/m);
   return {
     cpuMs: numberIn(file("cpu.stat"), /^usage_usec (\d+)/m) / 1000,
     memMiB: Math.max(0, Number(file("memory.current")) - cache) / mebibyte,
+    memLimitMiB: unlessFailing(() => numberIn(file("memory.max"), /^(\d+)/) / mebibyte),
+    pids: unlessFailing(() => Number(file("pids.current"))),
   };
 }
 
-function readV1(mount: string, group: string): MeterReading {
+function readV1(mount: string, group: string): ContainerReading {
   const memory = (name: string): string => textOf(`${mount}/memory/${group}/memory.${name}`);
   const cache = numberIn(memory("stat"), /^total_inactive_file (\d+)/m);
   return {
     cpuMs: Number(textOf(`${mount}/cpuacct/${group}/cpuacct.usage`)) / 1e6,
     memMiB: Math.max(0, Number(memory("usage_in_bytes")) - cache) / mebibyte,
+    memLimitMiB: unlessFailing(() => Number(memory("limit_in_bytes")) / mebibyte),
+    pids: unlessFailing(() => Number(textOf(`${mount}/pids/${group}/pids.current`))),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { MeterReading, Meters } from "../../../ports/history";
+import type { ContainerReading, Meters } from "../../../ports/history";
 import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineOptions } from "../engine/engine-calls";
 import { type CgroupReader, findCgroups, readMachineUse } from "./kernel-counters";
@@ -9,7 +9,7 @@ export function connectMeters(options: EngineOptions): Meters {
   const { docker, engine } = connectEngine(options);
   let readCgroup: CgroupReader | undefined;
 
-  async function askEngine(id: string): Promise<MeterReading | undefined> {
+  async function askEngine(id: string): Promise<ContainerReading | undefined> {
     const info = await engine.call("looking for a task's cgroup", (abortSignal) =>
       docker.getContainer(id).inspect({ abortSignal }).catch(fine(404)),
     );
@@ -22,13 +22,14 @@ export function connectMeters(options: EngineOptions): Meters {
       engine.dial(`/containers/${id}/stats`, signal, { query }),
     )) as EngineStats;
     const cpuMs = cpuMsOf(stats);
-    return cpuMs === undefined ? undefined : { cpuMs, memMiB: usageOf(stats).memMiB };
+    const { memMiB, memLimitMiB, pids } = usageOf(stats);
+    return cpuMs === undefined ? undefined : { cpuMs, memMiB, memLimitMiB, pids };
   }
 
   return {
     machine: readMachineUse,
     containers: async (ids) => {
-      const readings = new Map<string, MeterReading>();
+      const readings = new Map<string, ContainerReading>();
       let isEngineWell = true;
       for (const id of ids)
         try {
