@@ -31,6 +31,7 @@ beforeAll(async () => {
       readUsage: own,
       keepRequests: own,
       recentRequests: own,
+      taskStats: own,
     }),
     serve(volumeService, { Order: own, Ask: own, Round: own }, { Read: own }),
   ];

@@ -27,7 +27,9 @@ it("measures any number of tasks in the same second, and leaves out one that han
   await bench.clock.advanceSettled(3900);
   const [ofWeb, all] = await asked;
   expect([ofWeb.length, all.length]).toEqual([100, 101]);
-  expect(all[0]).toMatchObject({ task: "api.v1.a", node: "n1", role: "services", cpus: 0.25 });
+  expect(all.filter(({ node }) => node === "n1")).toMatchObject([
+    { task: "api.v1.a", role: "services", cpus: 0.25 },
+  ]);
 });
 
 describe("usage", () => {
