@@ -17,6 +17,8 @@ import { member, taskSpec, taskStatus } from "../samples/specs";
 class Container {
   startedAtMs: number;
   memMiB = 40;
+  /** The engine does not answer about it. */
+  hangs = false;
   /** The reports of a load balancer, for the last agent that has followed them. */
   reports: PassThrough | undefined;
 
@@ -83,8 +85,12 @@ class Machine {
       ...world,
       meters: {
         machine: () => ({ cpuMs: clock.nowMs(), memMiB: 1000 }),
-        containers: () =>
-          Promise.resolve(new Map([...this.containers].map(([id, one]) => [id, one.reading()]))),
+        containers: (ids) =>
+          ids.some((id) => this.containers.get(id)?.hangs)
+            ? new Promise(() => undefined)
+            : Promise.resolve(
+                new Map([...this.containers].map(([id, one]) => [id, one.reading()])),
+              ),
       },
       followReports: (id) => this.containers.get(id)?.follow() ?? new PassThrough().end(),
       ask: async (node, call, request) =>

@@ -14,6 +14,7 @@ import { RequestRecorder } from "./requests/request-recorder";
 import { RowKeeper } from "./row-keeper";
 import { RowWriter } from "./row-writer";
 import { ServiceCounters } from "./service-counters";
+import { taskStats } from "./task-stats";
 import { UsageRecorder } from "./usage-recorder";
 import { UsageSampler } from "./usage-sampler";
 
@@ -62,6 +63,7 @@ export class NodeHistory {
       lastMs: await this.requests.keeper.keep(node, rows),
     }),
     recentRequests: () => Promise.resolve({ counts: this.recent.all() }),
+    taskStats: async ({ service }) => ({ tasks: await taskStats(this.world, service) }),
   };
 
   constructor(private readonly world: HistoryWorld) {
