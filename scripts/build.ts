@@ -85,7 +85,8 @@ async function compile(): Promise<void> {
   // `npm run check` checks the types, which takes as long as the rest of the build.
   await run(process.execPath, [tsc, "--build", "--noCheck", "tsconfig.build.json"], {
     cwd: repository,
-    deadlineMs: 300_000,
+    // `npm install` from a git URL builds on the user's machine, which may be slow or busy.
+    deadlineMs: Infinity,
   });
   copyPrograms(join(repository, "constructs/src"), join(repository, "constructs/dist"));
 }

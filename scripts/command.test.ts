@@ -28,6 +28,14 @@ describe("running a program", () => {
     });
   });
 
+  it("lets one without a deadline take any time", async () => {
+    jest.useFakeTimers();
+    const running = run("cat", [], { deadlineMs: Infinity, input: Buffer.from("done") });
+    jest.runAllTimers();
+    jest.useRealTimers();
+    expect(await running).toBe("done");
+  });
+
   it("fails one that was cut off, although it ends with the code 0", async () => {
     const stop = new AbortController();
     const script = "trap 'exit 0' TERM; echo up; while :; do sleep 0.05; done";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 export interface CommandOptions {
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** SIGTERM after this time, SIGKILL two seconds later; default 60 s. */
+  /** SIGTERM after this time, SIGKILL two seconds later; default 60 s. `Infinity`: no deadline. */
   readonly deadlineMs?: number;
   readonly signal?: AbortSignal;
   /** Written to the program's standard input. */
@@ -47,10 +47,12 @@ export function attempt(
       child.kill("SIGTERM");
       setTimeout(() => child.kill("SIGKILL"), 2000).unref();
     };
-    const timer = setTimeout(() => {
-      stderr += `\n${program} did not end within ${(options.deadlineMs ?? 60_000) / 1000} s`;
+    const { deadlineMs = 60_000 } = options;
+    const cutOff = (): void => {
+      stderr += `\n${program} did not end within ${deadlineMs / 1000} s`;
       end();
-    }, options.deadlineMs ?? 60_000);
+    };
+    const timer = deadlineMs === Infinity ? undefined : setTimeout(cutOff, deadlineMs);
     options.signal?.addEventListener("abort", end, { once: true });
     const done = (code: number): void => {
       clearTimeout(timer);
