@@ -1,7 +1,8 @@
-import { Token } from "./engine";
+import { type IResolvable, Token } from "./engine";
 import type { ServiceFiles } from "./generated/service";
 import { checked, lateNumbers } from "./late";
 import { literal } from "./literal";
+import { isOwnProgram, Unprinted } from "./own-programs";
 import { isPartOfProgram, withoutComments } from "./program-text";
 import { type ProjectFile, readProjectFiles } from "./project-files";
 
@@ -21,6 +22,8 @@ export class File {
   private constructor(
     /** @internal */
     readonly parts: readonly Part[],
+    /** @internal */
+    readonly isOwn = false,
   ) {}
 
   /**
@@ -30,7 +33,8 @@ export class File {
    */
   static from(path: string, options: FileOptions = {}): File {
     const call = `File.from("${path}")`;
-    return new File(readProjectFiles(call, path).map((file) => partOf(call, file, options)));
+    const parts = readProjectFiles(call, path).map((file) => partOf(call, file, options));
+    return new File(parts, isOwnProgram(path));
   }
 
   /**
@@ -46,6 +50,7 @@ export class File {
         const text = withoutComments(path + file.below, file.text);
         return partOf(call, { ...file, text }, options);
       }),
+      isOwnProgram(path),
     );
   }
 
@@ -69,7 +74,7 @@ function partOf(call: string, file: ProjectFile, { mode }: FileOptions): Part {
 export function filesConfig(
   title: string,
   files: Readonly<Record<string, string | File>>,
-): ServiceFiles[] {
+): ServiceFiles[] | IResolvable {
   if (Token.isUnresolved(files))
     throw new Error(`${title}: files cannot be one late value; name each file by its path`);
   const all = Object.entries(files).flatMap(([path, file]) => {
@@ -77,10 +82,11 @@ export function filesConfig(
       throw new Error(
         `${title}: files has the path '${path}', but a path in the container must begin with '/'`,
       );
-    const { parts } = typeof file === "string" ? File.text(file) : file;
+    const { parts, isOwn } = typeof file === "string" ? File.text(file) : file;
     return parts.map(({ below, ...part }) => ({
       path: literal(below === "" ? path : path.replace(/\/$/, "") + below),
       ...part,
+      isOwn,
     }));
   });
   for (const one of all) {
@@ -90,7 +96,13 @@ export function filesConfig(
         `${title}: the files '${one.path}' and '${other.path}' clash; give one of them another path`,
       );
   }
-  return all.sort((a, b) => (a.path < b.path ? -1 : 1));
+  const sorted = all
+    .sort((a, b) => (a.path < b.path ? -1 : 1))
+    .map(({ isOwn, ...file }) => (isOwn ? new Unprinted(file) : file));
+  // An unprinted element still takes a line of the plan.
+  return sorted.every((one) => one instanceof Unprinted)
+    ? new Unprinted(sorted.map(({ value }) => value))
+    : (sorted as ServiceFiles[]);
 }
 
 /** The time in which Terraform parses a text grows with the square of its lines: 2 s for 8000. */

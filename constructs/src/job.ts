@@ -8,6 +8,7 @@ import { holdsAny, isLate, listOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Node } from "./node";
+import { programDigestOf } from "./own-programs";
 import { notifyConfig, type RunAlerts } from "./run-alerts";
 import type { Schedule } from "./schedule";
 import type { DataVolume } from "./volume";
@@ -123,7 +124,10 @@ export class Job extends Workload {
       ...given(config, "isolated", "cloudMetadata"),
       ...(first !== undefined && { beforeUpdate: typeof first === "object" ? first.name : first }),
     };
-    this.resource = new JobResource(this, "resource", readable(this.title, job));
+    this.resource = new JobResource(this, "resource", {
+      ...readable(this.title, job),
+      ...programDigestOf(job.files),
+    });
     for (const one of [...(isLate(after) ? [] : after), first, ...(config.dependsOn ?? [])])
       if (typeof one === "object") dependOn(this.resource, one);
   }

@@ -27,6 +27,7 @@ export { MemberSet } from "./members/member-set";
 export type { MemberCount, MemberDefinition } from "./members/member-set";
 export { firstNameOf } from "./members/renames";
 export type { FirstNameProps, RenameProps } from "./members/renames";
+export { unprinted } from "./own-programs";
 export { isRange, Load } from "./scale";
 export type { Range, Scale } from "./scale";
 export { defaultPort } from "./scope-name";

@@ -14,6 +14,7 @@ import { checked, holdsAny, isLate, listOf, mapOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Node } from "./node";
+import { programDigestOf } from "./own-programs";
 import { namesOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { type Scale, scaleConfig } from "./scale";
@@ -292,7 +293,10 @@ export class Service extends Workload implements Linkable {
       ...this.ofSystems(config),
       ...this.optional(config),
     };
-    this.resource = new ServiceResource(this, "resource", readable(this.title, service));
+    this.resource = new ServiceResource(this, "resource", {
+      ...readable(this.title, service),
+      ...programDigestOf(service.files, service.mayChangeImage, service.mayUpdate),
+    });
     this.runningImage = config.formerImages ? this.resource.image : this.image;
     this.deployAfter(config);
   }

@@ -23,7 +23,7 @@ export function synthesized(
   const cluster = new Cluster(stack, "prod", { voters: 1, ...props });
   cluster.addNode("a", host);
   declare(cluster, stack);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
+  const { resource } = printed(JSON.parse(Testing.synth(stack))) as {
     resource: Record<string, Record<string, Resource>>;
   };
   return (type, name) => {
@@ -33,7 +33,21 @@ export function synthesized(
   };
 }
 
-/** The service without `system` and `scratch`, whose change restarts nothing. */
+/** Terraform's configuration as the provider gets it, with the values of Covey's own programs. */
+export function printed<T>(configuration: T): T {
+  return JSON.parse(JSON.stringify(configuration), (_, value: unknown) => {
+    const json = typeof value === "string" && /^\$\{sensitive\((["[{].*)\)\}$/.exec(value)?.[1];
+    return json ? (JSON.parse(json, sorted) as unknown) : value;
+  }) as T;
+}
+
+/** The engine writes an object's keys in this order. */
+function sorted(_: string, value: unknown): unknown {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The service without the attributes whose change restarts nothing. */
 export function running(service: object): object {
-  return { ...service, system: undefined, scratch: undefined };
+  return { ...service, system: undefined, scratch: undefined, program_digest: undefined };
 }

@@ -18,6 +18,7 @@ const longest = [
   "test/e2e/postgres-upgrade.test.ts",
   "agent/test/docker/backup-scripts.test.ts",
   "provider/test/resources/retire.test.ts",
+  "provider/test/resources/plan-digest.test.ts",
   "agent/test/volumes/copies.test.ts",
   "test/e2e/",
   "agent/test/consul/",

@@ -11,7 +11,7 @@ export function shownProvision(
   provision: Provision | undefined,
 ): Readonly<Record<string, unknown>> | undefined {
   if (!provision) return undefined;
-  const { pull, registryAuth, secrets, files } = provision;
+  const { pull, registryAuth, secrets, secretAccess, files } = provision;
   const digest = (what: string, value: string): string =>
     createHmac("sha256", token)
       .update(digestedText(owner, what, value))
@@ -19,6 +19,7 @@ export function shownProvision(
   return {
     pull,
     files,
+    secretAccess,
     registryAuth: registryAuth && {
       username: registryAuth.username,
       passwordDigest: digest(secretPurpose.registryPassword, registryAuth.password),

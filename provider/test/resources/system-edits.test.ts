@@ -1,6 +1,7 @@
 /** Edits of programs with systems, from the constructs to the provider's whole plan. */
 import { App, TerraformStack, Testing } from "cdktf";
 import { Cluster, Host, MemberSet, Size } from "../../../constructs/src/index";
+import { printed } from "../../../constructs/test/synthesized";
 import { accessKey, Driver, type Model, type Outcome, watching } from "./driver";
 import { FakeCluster } from "./fake-cluster";
 
@@ -28,7 +29,7 @@ function resourcesOf(program: Program): Map<string, Resource> {
   const cluster = new Cluster(stack, "prod", { voters: 1, trustedNetwork: true });
   for (const n of [1, 2, 3]) cluster.addNode(`n${n}`, Host.local({ address: `10.207.9.${n}` }));
   program(cluster);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
+  const { resource } = printed(JSON.parse(Testing.synth(stack))) as {
     resource: Record<string, Record<string, Model>>;
   };
   const resolved = (text: string): string => {

@@ -17,6 +17,7 @@ import { loadavg, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { App, TerraformStack, Testing } from "cdktf";
 import { Cluster, Host } from "@covey/constructs";
+import { printed } from "../../../constructs/test/synthesized";
 import { attempt, type CommandResult, run } from "../../../scripts/command";
 import { waitToPass } from "../../../scripts/wait";
 
@@ -84,7 +85,7 @@ export class Containers {
     const cluster = new Cluster(stack, "prod", { voters: 1, trustedNetwork: true });
     cluster.addNode("a", Host.local());
     program(cluster);
-    const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Resources };
+    const { resource } = printed(JSON.parse(Testing.synth(stack))) as { resource: Resources };
     this.#resources = JSON.parse(JSON.stringify(resource), (_, value: unknown) =>
       typeof value === "string" ? evaluated(value, resource) : value,
     ) as Resources;

@@ -6,6 +6,7 @@ import { basename, dirname, join } from "node:path";
 import * as today from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { consulBinary } from "../../../agent/test/consul/consul-binary";
+import { printed } from "../../../constructs/test/synthesized";
 import { attempt, run } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
 
@@ -61,7 +62,7 @@ function serviceOf(
     ...props,
   });
   more(db);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
+  const { resource } = printed(JSON.parse(Testing.synth(stack))) as {
     resource: {
       covey_service: Record<string, Omit<Definition, "check">>;
       covey_volume: Record<string, { backup: { check?: string[] } }>;

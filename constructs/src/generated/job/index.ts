@@ -133,6 +133,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly ports?: JobPorts[] | cdktf.IResolvable;
   /**
+  * Stands in a plan for Covey's own programs, which the constructs mark as sensitive so that Terraform does not print them. A change restarts nothing.
+  */
+  readonly programDigest?: string;
+  /**
   * `"missing"`: a node pulls the image if it lacks it. `"always"`: a node asks the registry at each start of an instance, which fails if the registry does not answer.
   */
   readonly pull?: string;
@@ -3682,6 +3686,7 @@ export class Job extends cdktf.TerraformResource {
     this._overlap = config.overlap;
     this._parallel = config.parallel;
     this._ports.internalValue = config.ports;
+    this._programDigest = config.programDigest;
     this._pull = config.pull;
     this._registryAuth.internalValue = config.registryAuth;
     this._retries = config.retries;
@@ -4204,6 +4209,22 @@ export class Job extends cdktf.TerraformResource {
     return this._ports.internalValue;
   }
 
+  // program_digest - computed: false, optional: true, required: false
+  private _programDigest?: string;
+  public get programDigest() {
+    return this.getStringAttribute('program_digest');
+  }
+  public set programDigest(value: string) {
+    this._programDigest = value;
+  }
+  public resetProgramDigest() {
+    this._programDigest = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get programDigestInput() {
+    return this._programDigest;
+  }
+
   // pull - computed: true, optional: true, required: false
   private _pull?: string;
   public get pull() {
@@ -4550,6 +4571,7 @@ export class Job extends cdktf.TerraformResource {
       overlap: cdktf.stringToTerraform(this._overlap),
       parallel: cdktf.numberToTerraform(this._parallel),
       ports: cdktf.listMapper(jobPortsToTerraform, false)(this._ports.internalValue),
+      program_digest: cdktf.stringToTerraform(this._programDigest),
       pull: cdktf.stringToTerraform(this._pull),
       registry_auth: jobRegistryAuthToTerraform(this._registryAuth.internalValue),
       retries: cdktf.numberToTerraform(this._retries),
@@ -4759,6 +4781,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "JobPortsList",
+      },
+      program_digest: {
+        value: cdktf.stringToHclTerraform(this._programDigest),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       pull: {
         value: cdktf.stringToHclTerraform(this._pull),

@@ -193,6 +193,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly problems?: ServiceProblems[] | cdktf.IResolvable;
   /**
+  * Stands in a plan for Covey's own programs, which the constructs mark as sensitive so that Terraform does not print them. A change restarts nothing.
+  */
+  readonly programDigest?: string;
+  /**
   * The nodes' firewall leaves these shared ports open to every machine.
   */
   readonly publicSharedPorts?: number[];
@@ -7792,6 +7796,7 @@ export class Service extends cdktf.TerraformResource {
     this._path = config.path;
     this._ports.internalValue = config.ports;
     this._problems.internalValue = config.problems;
+    this._programDigest = config.programDigest;
     this._publicSharedPorts = config.publicSharedPorts;
     this._pull = config.pull;
     this._readiness.internalValue = config.readiness;
@@ -8568,6 +8573,22 @@ export class Service extends cdktf.TerraformResource {
     return this._problems.internalValue;
   }
 
+  // program_digest - computed: false, optional: true, required: false
+  private _programDigest?: string;
+  public get programDigest() {
+    return this.getStringAttribute('program_digest');
+  }
+  public set programDigest(value: string) {
+    this._programDigest = value;
+  }
+  public resetProgramDigest() {
+    this._programDigest = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get programDigestInput() {
+    return this._programDigest;
+  }
+
   // public_shared_ports - computed: false, optional: true, required: false
   private _publicSharedPorts?: number[];
   public get publicSharedPorts() {
@@ -9073,6 +9094,7 @@ export class Service extends cdktf.TerraformResource {
       path: cdktf.stringToTerraform(this._path),
       ports: cdktf.listMapper(servicePortsToTerraform, false)(this._ports.internalValue),
       problems: cdktf.listMapper(serviceProblemsToTerraform, false)(this._problems.internalValue),
+      program_digest: cdktf.stringToTerraform(this._programDigest),
       public_shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._publicSharedPorts),
       pull: cdktf.stringToTerraform(this._pull),
       readiness: serviceReadinessToTerraform(this._readiness.internalValue),
@@ -9381,6 +9403,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceProblemsList",
+      },
+      program_digest: {
+        value: cdktf.stringToHclTerraform(this._programDigest),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       public_shared_ports: {
         value: cdktf.listMapperHcl(cdktf.numberToHclTerraform, false)(this._publicSharedPorts),

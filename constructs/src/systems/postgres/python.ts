@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { literal } from "../../kit";
+import { unprinted } from "../../kit";
 
 /** The command that runs a file of the folder `program` in a member's container. */
 export function python(file: string, ...words: string[]): string[] {
@@ -8,5 +8,5 @@ export function python(file: string, ...words: string[]): string[] {
 
 /** The text of a program for a container that does not have the file, such as a member of an earlier deploy. */
 export function inlined(file: string): string {
-  return literal(readFileSync(file, "utf8").replaceAll(/\r|^\s*#.*\n/gm, ""));
+  return unprinted(readFileSync(file, "utf8").replaceAll(/\r|^\s*#.*\n/gm, ""));
 }

@@ -62,7 +62,7 @@ export const jobResource = withProviderData<ProviderData>().resource({
   },
   async update(context, plan, state) {
     const updated = await afterJobBefore(context, plan, () => stored.update(context, plan, state));
-    if (isOnlyKeyNew(plan, state)) return updated;
+    if (isSameJob(plan, state)) return updated;
     return runOnDeploy(context, updated, state.run_on_deploy === null);
   },
 
@@ -97,11 +97,15 @@ function isStored({ cluster, name }: JobModel): Promise<boolean> {
   );
 }
 
-/** New secrets or voters change the access key, which is no reason to run a migration again. */
-function isOnlyKeyNew(plan: JobModel, state: JobModel): boolean {
-  const { cluster } = state;
+/**
+ * New secrets or voters change the access key, and a state of 0.5.0 or of an import lacks the digest.
+ * Neither is a reason to run a migration again.
+ */
+function isSameJob(plan: JobModel, state: JobModel): boolean {
+  const { cluster, program_digest } = state;
   return (
-    isSameCluster(plan.cluster, cluster) && isDeepStrictEqual({ ...plan, cluster }, { ...state })
+    isSameCluster(plan.cluster, cluster) &&
+    isDeepStrictEqual({ ...plan, cluster, program_digest }, { ...state })
   );
 }
 

@@ -3,6 +3,7 @@ import { attributes, requiresReplace, types } from "../../plugin";
 import type { Model, PlanModel } from "../../plugin";
 import { attributesOf, withMore } from "../defined/attributes";
 import { constraintValues, distinctNames, secretsAndFilesFit } from "../service/rules";
+import { programDigestAttribute } from "../service/schema";
 import { jobTimeouts } from "../timeouts";
 import { containersOfRun, timesOfJob, yieldsRepeats } from "./rules";
 
@@ -41,6 +42,7 @@ export const jobSchema = {
       description:
         "With `run_on_deploy`: the apply backs these volumes up before the run, and again after it. Those backups prune nothing.",
     }),
+    program_digest: programDigestAttribute,
     timeouts: jobTimeouts,
     schedule_in_words: string({
       computed: true,

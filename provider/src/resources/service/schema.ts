@@ -55,6 +55,12 @@ const contentAttribute = single(
   },
 );
 
+export const programDigestAttribute = string({
+  optional: true,
+  description:
+    "Stands in a plan for Covey's own programs, which the constructs mark as sensitive so that Terraform does not print them. A change restarts nothing.",
+});
+
 export const serviceSchema = {
   description:
     "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. `timeouts` of create and update limit the time without progress. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
@@ -88,6 +94,7 @@ export const serviceSchema = {
       description:
         "A plan that changes the service, or renames its system, runs this command in each instance. With the exit code 1 the plan refuses, with the command's last line.",
     }),
+    program_digest: programDigestAttribute,
     system: systemAttribute,
     content: contentAttribute,
     health: healthAttribute,
