@@ -119,7 +119,8 @@ export const subjects: readonly Subject[] = [
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),
-    tests: "damaged-log majority recover-consul hanging-consul external-consul default-bridge",
+    tests:
+      "damaged-log majority recover-consul hanging-consul external-consul default-bridge consul-set-back",
   },
   {
     sources: [

@@ -1,4 +1,4 @@
-/** An older backup of Consul is restored while resources of a node are reserved. */
+/** An older backup of Consul is restored after a run has begun, and while resources of a node are reserved. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { consulBinary, consulProbe } from "../../agent/test/consul/consul-binary";
@@ -11,7 +11,7 @@ import { operatorCall } from "./operator-call";
 // Three agents, each with its own Consul, on a shared machine.
 jest.setTimeout(240_000);
 
-describeWith("Docker", engineProbe, "what is reserved on a node", () => {
+describeWith("Docker", engineProbe, "a restored backup of Consul", () => {
   describeWith("Consul", consulProbe, "of a cluster of three", () => {
     const cluster = new LocalAgents({ title: "back", net: "127.88.31" });
 
@@ -28,7 +28,27 @@ describeWith("Docker", engineProbe, "what is reserved on a node", () => {
     const stored = (): string =>
       consul("kv", "get", "-recurse", `covey/${cluster.cluster}/reserved/`);
 
-    test("survives the restore of an older backup of Consul, and the death of the master", async () => {
+    test("that lacks only a record makes the master forget that record", () =>
+      cluster.withClient(async (client) => {
+        const backup = join(cluster.agent("n1").dataDir, "records.backup");
+        // No node has room for it, so its run only waits.
+        await client.putJob({ name: "report", image: "none:1", cpus: 500 });
+        consul("snapshot", "save", backup);
+        const state = () => consul("kv", "get", "-recurse", `covey/${cluster.cluster}/`);
+        const [saved, before] = [state(), await cluster.master()];
+        await client.requestRun("report", {});
+        expect([state(), await client.runs("report")]).toMatchObject([saved, [{ job: "report" }]]);
+
+        consul("snapshot", "restore", backup);
+        await waitFor(
+          { what: "the next master to show no run", deadlineMs: 60_000 },
+          async () =>
+            (await cluster.master()).term > before.term &&
+            (await client.runs("report")).length === 0,
+        );
+      }));
+
+    test("leaves what is reserved on a node, also after the death of the master", async () => {
       const backup = join(cluster.agent("n1").dataDir, "consul.backup");
       consul("snapshot", "save", backup);
       expect(stored()).toBe("");

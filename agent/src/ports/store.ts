@@ -19,8 +19,8 @@ export type CommitResult =
 export interface Store {
   /**
    * Claims the store for `term` and returns its content. `fenced`: a higher term has claimed it.
-   * `onSetBack` is called if a running `watch` sees the store return to an earlier content, which
-   * the fence does not show if that content is from the same term.
+   * `onSetBack` is called once if the store loses a write or the claim of this term, as when a snapshot
+   * is restored. The next write notices that, and so does a running `watch`.
    */
   claim(
     term: number,

@@ -143,8 +143,8 @@ export const storeContract: Readonly<Record<string, (open: Open) => Promise<void
   "what can never be written is refused with the limit and the thing": async (open) => {
     const store = open("n1");
     await store.claim(1);
-    const many = Array.from({ length: 64 }, (_, index) => put(serviceSpec(`s${index}`)));
-    await expect(store.commit(1, many)).rejects.toThrow(/64 changes in one write, but at most 63/);
+    const many = Array.from({ length: 63 }, (_, index) => put(serviceSpec(`s${index}`)));
+    await expect(store.commit(1, many)).rejects.toThrow(/63 changes in one write, but at most 62/);
     expect(await store.commit(1, many.slice(1))).toEqual({ kind: "committed" });
     const big = put({ ...serviceSpec("big"), env: { A: "x".repeat(600_000) } });
     await expect(store.commit(1, [big])).rejects.toThrow(

@@ -40,10 +40,10 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
       log: servers.recorded.log,
       ...change,
     });
-  const write = (key: string, value: unknown) =>
+  const write = (key: string, value: unknown, folder = cluster) =>
     createConsulCall({ address, token: servers.token })({
       method: "PUT",
-      path: `/v1/kv/covey/${cluster}/${key}`,
+      path: `/v1/kv/covey/${folder}/${key}`,
       body: value,
       deadlineMs: 5000,
     });
@@ -148,6 +148,82 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
       for (const { untilRestored } of stores) await untilRestored();
       expect(stores.map(({ told }) => told)).toEqual(stores.map(({ term }) => [`term ${term}`]));
     }, 120_000);
+
+    const record = (text?: string) => new Map([["jobs/state/a", text]]);
+    type Write = (master: Store) => Promise<unknown>;
+    const lost: Readonly<Record<string, Write>> = {
+      "a changed record": (master) => master.writeRecords(1, record("2")),
+      "a deleted record": (master) => master.writeRecords(1, record()),
+      "records that were written side by side": (master) =>
+        Promise.all(["2", "3", "4"].map((text) => master.writeRecords(1, record(text)))),
+      "a service": (master) => master.commit(1, [put(serviceSpec("web"))]),
+    };
+
+    /** A master of a store of its own, with one record. It watches only if asked to. */
+    async function masterOf(title: string) {
+      cluster = `c${++clusters}`;
+      const [master, successor] = [open(), open({ node: "n2" })];
+      const told: string[] = [];
+      await master.claim(1, () => told.push(title));
+      await master.writeRecords(1, record("1"));
+      const watch = (store = master): void => {
+        ends.push(new AbortController());
+        store.watch(() => undefined, ends.at(-1)!.signal);
+      };
+      return { title, master, successor, told, watch };
+    }
+
+    test("is reported if it lacks only records, or only a term, and nothing is written", async () => {
+      const stores = await Promise.all(Object.keys(lost).map(masterOf));
+      const [whole, later] = [await masterOf("nothing"), await masterOf("a term")];
+      await snapshot("save");
+      for (const { title, master } of stores) await lost[title]!(master);
+      await later.successor.claim(2, () => later.told.push(later.title));
+      await snapshot("restore");
+      whole.watch();
+      later.watch(later.successor);
+      for (const { watch } of stores) watch();
+
+      const all = [...stores, later];
+      await waitFor("each master to hear of it", () => all.every(({ told }) => told.length > 0));
+      expect(all.map(({ told }) => told)).toEqual(all.map(({ title }) => [title]));
+      expect(await whole.master.writeRecords(1, record("2"))).toEqual({ kind: "committed" });
+      expect(whole.told).toEqual([]);
+    });
+
+    test("takes no write or claim of a master that has not noticed it yet", async () => {
+      const next: readonly Write[] = [
+        (master) => master.writeRecords(1, record("9")),
+        (master) => master.commit(1, [put(serviceSpec("late"))]),
+        (master) => master.claim(1, () => undefined),
+      ];
+      const stores = await Promise.all(
+        Object.keys(lost).flatMap((title) =>
+          next.map(async (write) => ({ ...(await masterOf(title)), write })),
+        ),
+      );
+      await snapshot("save");
+      for (const { title, master } of stores) await lost[title]!(master);
+      await snapshot("restore");
+      for (const { title, master, successor, told, write } of stores) {
+        expect([await write(master), told]).toMatchObject([{ kind: "unavailable" }, [title]]);
+        expect(await successor.claim(2)).toEqual({
+          kind: "claimed",
+          state: { ...emptyDesiredState, term: 2 },
+        });
+        expect(await successor.readRecords(2, "jobs/")).toMatchObject({ records: record("1") });
+      }
+    });
+  });
+
+  test("a write whose answer was lost is no restored snapshot, and the next one succeeds", async () => {
+    const store = open();
+    const setBack = jest.fn();
+    await store.claim(1, setBack);
+    await store.commit(1, [put(serviceSpec("web"))]);
+    await write(".receipts/0", "of that write", `${cluster}.records`);
+    expect(await store.commit(1, [put(serviceSpec("next"))])).toEqual({ kind: "committed" });
+    expect(setBack).not.toHaveBeenCalled();
   });
 
   test("a follower of a large store reads only the difference, however much it has missed", async () => {

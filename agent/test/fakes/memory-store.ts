@@ -86,11 +86,7 @@ export class MemoryStore {
     changes: readonly DesiredChange[],
   ): Promise<CommitResult> {
     const writes = changes.map((change) => encodeChange(layout, change));
-    const fence = { verb: "check-index", key: layout.term } as const;
-    checkSize([
-      fence,
-      ...writes.map(({ key, value = "" }) => ({ verb: "set", key, value }) as const),
-    ]);
+    checkSize(writes.map(({ key, value = "" }) => ({ verb: "set", key, value })));
     return this.answer<CommitResult>(() => {
       const refused = this.refusalToWrite(term, node);
       if (refused) return refused;
@@ -116,11 +112,10 @@ export class MemoryStore {
     node: string,
     changes: ReadonlyMap<string, string | undefined>,
   ): Promise<CommitResult> {
-    const fence = { verb: "check-index", key: layout.term } as const;
     const writes = [...changes].map(
       ([key, value = ""]) => ({ verb: "set", key: layout.records + key, value }) as const,
     );
-    checkSize([fence, ...writes]);
+    checkSize(writes);
     return this.answer<CommitResult>(() => {
       const refused = this.refusalOfRecords(term, node);
       if (refused) return refused;

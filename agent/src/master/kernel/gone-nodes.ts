@@ -9,7 +9,7 @@ import { updateAvailability } from "./supply";
 
 /** How many gone nodes are remembered. Each is a key in the store and in every voter's copy. */
 export const goneKept = 1000;
-/** A transaction has room for 63 changes, even if many old entries must be deleted. */
+/** A transaction has room for 62 changes, even if many old entries must be deleted. */
 const mostDropped = 32;
 
 /** The changes that store a node as gone and delete the oldest entries beyond `goneKept`. */

@@ -7,7 +7,7 @@ import { quotaProblem } from "./quota-check";
 import type { Term } from "../term/term";
 import { refuseAdding } from "../term/unread-values";
 
-/** The store writes at most 63 values in one transaction. */
+/** The store writes at most 62 values in one transaction. */
 const mostAtOnce = 50;
 
 /** An old copy must not answer that a role has no settings, because the caller would believe it. */

@@ -15,6 +15,8 @@ export interface Layout {
   /** The keys of services lie outside of `covey/`, so that their tokens get nothing of the state. */
   readonly services: string;
   readonly term: string;
+  /** Among the records, where no agent watches and no framework or backup reads. */
+  readonly receipts: string;
   principal(name: string): string;
 }
 
@@ -25,6 +27,7 @@ export function layoutOf(cluster: string): Layout {
     records: `covey/${cluster}.records/`,
     services: `covey-services/${cluster}/`,
     term: `${prefix}term`,
+    receipts: `covey/${cluster}.records/.receipts/`,
     principal: (name) => prefix + places.principal(name),
   };
 }

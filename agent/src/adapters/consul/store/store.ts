@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { DesiredChange, DesiredState } from "../../../model/desired-state";
 import { emptyDesiredState } from "../../../model/desired-state";
 import { Semaphore } from "../../../model/semaphore";
+import { sleep } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import type { CommitResult, Store } from "../../../ports/store";
 import { inSlices, mapInSlices } from "../../../ports/slices";
@@ -13,6 +14,7 @@ import { type KeyReader, readDifference } from "./difference";
 import { keyReader, onlyIndex } from "./key-reader";
 import type { DecodedState, KeyChange, Layout, StoredPair } from "./layout";
 import { decodeState, decodingState, encodeChange, encodeTerm, layoutOf } from "./layout";
+import { Receipts } from "./receipts";
 import type { Operation } from "./transaction";
 import { checkSize, kvPath, pairsIn, toWire } from "./transaction";
 import { watchPrefix } from "./watch";
@@ -32,6 +34,11 @@ const callDeadlineMs = 8_000;
 
 /** How often a write is retried when the term key changed without a higher term. */
 const maxConflicts = 5;
+
+/** A restore of a snapshot wakes no watch, so a master that writes nothing has to ask. */
+const receiptsEveryMs = 5_000;
+
+const setBack = "an older snapshot of Consul was restored";
 
 /** A store with fewer keys is read whole, in one call. */
 const largeFromKeys = 500;
@@ -67,7 +74,7 @@ const deniedFence = /"OpIndex":\s*0,/;
  * transaction that begins with `check-index` on the term key, at the index at which this store
  * claimed it. A later claim changes that index, and Consul then applies nothing of the transaction.
  *
- * `commit` throws Error for what can never be written: more than 63 changes at once, a value that
+ * `commit` throws Error for what can never be written: more than 62 changes at once, a value that
  * is too large, a term that was not claimed.
  */
 export function createConsulStore(options: ConsulStoreOptions): Store {
@@ -78,7 +85,8 @@ class ConsulStore implements Store {
   private readonly call: ConsulCall;
   private readonly layout: Layout;
   private claimed: { readonly term: number; readonly index: number } | undefined;
-  private onSetBack: (() => void) | undefined;
+  /** Of the last term that this node has asked for, until it sees a later one. */
+  private receipts: Receipts | undefined;
   /** The state as last read; its values replace stored values that became unreadable. */
   private known: DesiredState = emptyDesiredState;
   /** The stored values from which `known` was read, by key. */
@@ -96,15 +104,19 @@ class ConsulStore implements Store {
   }
 
   claim(term: number, onSetBack?: () => void): Promise<Claimed> {
-    this.onSetBack = onSetBack;
-    return this.orUnavailable(() => this.tryClaim(term));
+    const isAgain = this.claimed?.term === term;
+    if ((this.receipts?.term ?? -1) < term)
+      this.receipts = new Receipts(this.layout, term, onSetBack);
+    return this.orUnavailable(async () =>
+      isAgain && (await this.isSetBack()) ? this.unavailable(setBack) : this.tryClaim(term),
+    );
   }
 
-  commit(term: number, changes: readonly DesiredChange[]): Promise<CommitResult> {
-    return this.write(
-      term,
-      changes.map((change) => encodeChange(this.layout, change)),
-    );
+  async commit(term: number, changes: readonly DesiredChange[]): Promise<CommitResult> {
+    const writes = changes.map((change) => encodeChange(this.layout, change));
+    const result = await this.write(term, writes, this.receipts);
+    // A token that may not write records may not write receipts either.
+    return isDeniedRecords(result) ? this.write(term, writes, undefined) : result;
   }
 
   async writeRecords(
@@ -113,7 +125,7 @@ class ConsulStore implements Store {
   ): Promise<CommitResult> {
     const { records } = this.layout;
     const writes = [...changes].map(([name, value]) => ({ key: records + name, value }));
-    return this.permitted(await this.write(term, writes));
+    return this.permitted(await this.write(term, writes, this.receipts));
   }
 
   async readRecords(term: number, folder: string): ReturnType<Store["readRecords"]> {
@@ -133,16 +145,58 @@ class ConsulStore implements Store {
     return { kind: "read", records: new Map(texts) };
   }
 
-  private async write(term: number, changes: readonly KeyChange[]): Promise<CommitResult> {
+  private async write(
+    term: number,
+    changes: readonly KeyChange[],
+    receipts: Receipts | undefined,
+  ): Promise<CommitResult> {
     const fenced = this.unclaimed(term);
     if (fenced) return fenced;
     if (changes.length === 0) return { kind: "committed" };
     const writes = changes.map(({ key, value }): Operation =>
       value === undefined ? { verb: "delete", key } : { verb: "set", key, value },
     );
-    checkSize([this.fence(0), ...writes]);
-    const result = await this.orUnavailable(() => this.inTerm(term, writes));
+    checkSize(writes);
+    const result = await this.orUnavailable(() =>
+      receipts
+        ? receipts.lend((key) => this.withReceipt(term, writes, receipts, key))
+        : this.inTerm(term, writes),
+    );
     return result.kind === "done" ? { kind: "committed" } : result;
+  }
+
+  private async withReceipt(
+    term: number,
+    writes: readonly Operation[],
+    receipts: Receipts,
+    key: string,
+  ): Promise<Done | NotWritten> {
+    const before = receipts.indexOf(key);
+    const result = await this.inTerm(term, [receipts.change(key), ...writes]);
+    if (result.kind === "done") {
+      const receipt = result.pairs.find((one) => one.key === key);
+      if (receipt) receipts.note(key, receipt.modifyIndex);
+    }
+    if (result.kind !== "unavailable" || !result.reason.includes(key)) return result;
+    if (await this.isSetBack()) return this.unavailable(setBack);
+    // The answer to the last write with this receipt was lost.
+    return receipts.indexOf(key) > before ? this.withReceipt(term, writes, receipts, key) : result;
+  }
+
+  private async isSetBack(): Promise<boolean> {
+    const { term, receipts } = this.layout;
+    const read = async (): Promise<readonly StoredPair[] | undefined> => {
+      const found = await this.transact([term, receipts].map((key) => ({ verb: "get-tree", key })));
+      return found.kind === "done" ? found.pairs : undefined;
+    };
+    return (await this.receipts?.check(read)) ?? false;
+  }
+
+  private async checkReceipts(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await this.orUnavailable(() => this.isSetBack());
+      await sleep(systemClock, receiptsEveryMs, signal);
+    }
   }
 
   /** Throws Error if this store has never claimed the term. undefined: the term is its last one. */
@@ -156,8 +210,7 @@ class ConsulStore implements Store {
 
   /** Tokens made for version 0.1.0 may write the state alone. */
   private permitted<T extends CommitResult>(result: T): T | Unavailable {
-    if (result.kind !== "unavailable" || !deniedByPolicy.test(result.reason)) return result;
-    if (deniedFence.test(result.reason)) return result;
+    if (!isDeniedRecords(result)) return result;
     const { records } = this.layout;
     const rule = `key_prefix "${records}" { policy = "write" }`;
     const reason = `Consul's policy forbids this agent's token the keys below ${records}, where jobs keep their runs: add the rule  ${rule}  to the policy`;
@@ -193,8 +246,9 @@ class ConsulStore implements Store {
       if (isDeepStrictEqual(decoded.state, told)) return;
       told = decoded.state;
       listener(decoded.state);
-      // A lower index alone proves nothing: it also falls when Consul forgets a deleted key.
-      if (isEarlier) this.onSetBack?.();
+      // For a master without receipts. A lower index alone proves nothing: it also falls when Consul
+      // forgets a deleted key.
+      if (isEarlier) this.receipts?.reportSetBack();
     };
     const target = {
       call: this.call,
@@ -204,6 +258,7 @@ class ConsulStore implements Store {
       isLong: true,
     };
     void watchPrefix(target, { onAnswer: onPairs, log, signal });
+    void this.checkReceipts(signal);
   }
 
   private async tryClaim(term: number): Promise<Claimed> {
@@ -220,6 +275,7 @@ class ConsulStore implements Store {
       if (decoded.term !== term)
         return this.unavailable(`the term just written to ${this.layout.term} does not read back`);
       this.claimed = { term, index: decoded.termIndex };
+      this.receipts?.note(this.layout.term, decoded.termIndex);
       return { kind: "claimed", state: decoded.state };
     }
     return this.unavailable(`others keep changing ${this.layout.term}`);
@@ -258,6 +314,7 @@ class ConsulStore implements Store {
       if (found.kind !== "term") return found;
       if (this.isFenced(term, found)) return { kind: "fenced", term: found.term };
       if (found.term < term) {
+        await this.isSetBack();
         const now = found.index === 0 ? "gone" : `set back to term ${found.term}`;
         const reason = `${this.layout.term} is ${now}: the store was emptied or restored and must be claimed again`;
         return this.unavailable(reason);
@@ -333,6 +390,7 @@ class ConsulStore implements Store {
     }
     this.snapshot = pairs;
     if (decoded.term === undefined) return decoded;
+    if (decoded.term > (this.receipts?.term ?? 0)) this.receipts = undefined;
     this.known = decoded.state;
     this.knownFrom = new Map(pairs.map(({ key, value }) => [key, value]));
     return decoded;
@@ -357,6 +415,11 @@ class ConsulStore implements Store {
       throw error;
     }
   }
+}
+
+function isDeniedRecords(result: CommitResult): boolean {
+  if (result.kind !== "unavailable") return false;
+  return deniedByPolicy.test(result.reason) && !deniedFence.test(result.reason);
 }
 
 function done(answer: ConsulAnswer): Done {

@@ -14,19 +14,22 @@ export interface Operation {
 const maxOperations = 64;
 const maxRequestBytes = 512 * 1024;
 const maxValueBytes = 512 * 1024;
+/** The fence and the receipt are operations too. */
+const maxChanges = maxOperations - 2;
+const fenceAndReceiptBytes = 512;
 /** The JSON around a value, rounded up. */
 const operationOverheadBytes = 96;
 
 /**
- * Throws Error, naming the largest value, where Consul would never accept these operations in one
- * transaction.
+ * Throws Error, naming the largest value, where Consul would never accept these changes in one
+ * write.
  */
 export function checkSize(operations: readonly Operation[]): void {
-  if (operations.length > maxOperations)
+  if (operations.length > maxChanges)
     throw new Error(
-      `${operations.length - 1} changes in one write, but at most ${maxOperations - 1} are possible: use several writes`,
+      `${operations.length} changes in one write, but at most ${maxChanges} are possible: use several writes`,
     );
-  let total = 0;
+  let total = fenceAndReceiptBytes;
   let largest = { key: "", bytes: 0 };
   for (const { key, value } of operations) {
     const bytes = Buffer.byteLength(value ?? "");
