@@ -1,6 +1,7 @@
 import { errorAlertOf } from "../../../agent/src/model/balancer/balancer";
 import { balancerOf, containerParts, serviceInputFields } from "@covey/agent/contract";
 import { UNKNOWN } from "../../src/plugin";
+import { loadBalancerSchema } from "../../src/resources/load-balancer/schema";
 import { accessKey, clusterName, Driver } from "./driver";
 import type { Model } from "./driver";
 import { FakeCluster } from "./fake-cluster";
@@ -90,6 +91,14 @@ test("its configuration is in the plan where it is known, and what is not known 
   const unknown = await terraform.plan({ ...config, listeners });
   expect(unknown.diagnostics).toEqual([]);
   expect(attribute(unknown.planned, "haproxy_config")).toBe(UNKNOWN);
+});
+
+test("a plan prints a digest in place of its configuration, which changes with it", async () => {
+  const digestWith = async (more: object) =>
+    attribute((await terraform.plan({ ...config, ...more })).planned, "program_digest");
+  expect(loadBalancerSchema.attributes.haproxy_config.sensitive).toBe(true);
+  expect(await digestWith({})).toMatch(/^[0-9a-f]{12}$/);
+  expect(await digestWith({ max_connections: 77 })).not.toBe(await digestWith({}));
 });
 
 test("the plan warns where the cluster has no place for it", async () => {

@@ -27,6 +27,7 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
     constraints: null,
     timeouts: null,
     haproxy_config: null,
+    program_digest: null,
     version: null,
     healthy: null,
     ...more,

@@ -3337,6 +3337,11 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // program_digest - computed: true, optional: false, required: false
+  public get programDigest() {
+    return this.getStringAttribute('program_digest');
+  }
+
   // repeat_requests - computed: false, optional: true, required: false
   private _repeatRequests?: boolean | cdktf.IResolvable;
   public get repeatRequests() {

@@ -5,7 +5,7 @@ import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
 import { emptyService, serviceInput, serviceModel } from "../service/service-input";
 import { lingersForMs, statusPath, statusPort, usersSecret, variables } from "./balancing";
-import { configParts } from "./config-parts";
+import { configAttributes, configParts, noConfig } from "./config-parts";
 import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
 import { haproxyProgram, roomCheck } from "./haproxy-program";
@@ -152,9 +152,9 @@ export function fromService(
   const read = {
     ...model,
     stats_password: statsPasswordOf(model),
-    haproxy_config: haproxyConfig(model),
+    ...configAttributes(haproxyConfig(model)),
   };
-  return isOurs(view, read) ? read : { ...model, haproxy_config: null };
+  return isOurs(view, read) ? read : { ...model, ...noConfig };
 }
 
 /**

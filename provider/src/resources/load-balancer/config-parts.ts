@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { limits } from "@covey/agent/contract";
 import { variables } from "./balancing";
 
@@ -6,6 +7,17 @@ import { variables } from "./balancing";
  * cluster (`limits.bodyBytes`).
  */
 export const configBytesMax = 4 * limits.envValueBytes;
+
+/** The configuration has hundreds of lines, so a plan prints only its digest. */
+export function configAttributes(config: string): {
+  haproxy_config: string;
+  program_digest: string;
+} {
+  const digest = createHash("sha256").update(config).digest("hex").slice(0, 12);
+  return { haproxy_config: config, program_digest: digest };
+}
+
+export const noConfig = { haproxy_config: null, program_digest: null } as const;
 
 /**
  * Splits the configuration into environment variables of at most `envValueBytes`: HAPROXY_CONFIG,

@@ -25,7 +25,7 @@ import { isUnfinished } from "../service/unfinished";
 import { asService, fromService } from "./as-service";
 import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
-import { configBytesMax } from "./config-parts";
+import { configAttributes, configBytesMax, noConfig } from "./config-parts";
 import { dnsContradictions } from "./dns";
 import { haproxyConfig } from "./haproxy-config";
 import { readOwnCertificate } from "./own-certificates";
@@ -55,11 +55,7 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
   },
 
   read: (context, state) =>
-    readService(
-      context,
-      state,
-      (view) => fromService(view, state) ?? { ...state, haproxy_config: null },
-    ),
+    readService(context, state, (view) => fromService(view, state) ?? { ...state, ...noConfig }),
 
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
@@ -112,6 +108,8 @@ function reportDns({ diagnostics }: OperationContext, planned: LoadBalancerPlan)
     diagnostics.error(summary, detail, path);
 }
 
+const unknownConfig = { haproxy_config: UNKNOWN, program_digest: UNKNOWN } as const;
+
 async function planLoadBalancer(
   context: DeferrableContext<ProviderData>,
   request: PlanRequest<typeof loadBalancerSchema>,
@@ -123,18 +121,19 @@ async function planLoadBalancer(
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   const { version, healthy } = planned;
-  const decided = { id: "", cluster: "", haproxy_config: "", version: "", healthy: 0 };
+  const decided = { id: "", cluster: "", ...noConfig, version: "", healthy: 0 };
   const said = { ...planned, ...decided, stats_password: null };
   const known = allKnown(said) ? said : undefined;
-  const config = known ? checkedConfig(known) : UNKNOWN;
+  const config = known ? configAttributes(checkedConfig(known)) : unknownConfig;
   if (known) warnOfExpiry(context, known);
   if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
-  const isSame = prior?.haproxy_config === config && prior.everywhere === planned.everywhere;
+  const isSame =
+    prior?.haproxy_config === config.haproxy_config && prior.everywhere === planned.everywhere;
   const changes = !isSame || isUnfinished(context);
   return {
     ...planned,
     id,
-    haproxy_config: config,
+    ...config,
     stats_password: plannedPassword(planned),
     ...(changes ? { version: UNKNOWN, healthy: UNKNOWN } : { version, healthy }),
   };
@@ -220,7 +219,7 @@ async function settle(
   const made = {
     ...plan,
     id: declaredId(terms.access, plan.name),
-    haproxy_config: checkedConfig(plan),
+    ...configAttributes(checkedConfig(plan)),
     stats_password: statsPasswordOf(plan),
   };
   const view = await settleService(context, asService(made), {
@@ -264,7 +263,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   https: null,
   constraints: null,
   timeouts: null,
-  haproxy_config: null,
+  ...noConfig,
   version: null,
   healthy: null,
 };

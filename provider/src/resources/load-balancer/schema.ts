@@ -66,10 +66,15 @@ export const loadBalancerSchema = {
     shared_with: ofService.shared_with,
     survives: ofService.survives,
     timeouts: serviceTimeouts,
+    program_digest: string({
+      computed: true,
+      description: "Stands in a plan for `haproxy_config`, and changes with it.",
+    }),
     haproxy_config: string({
       computed: true,
+      sensitive: true,
       description:
-        "The generated HAProxy configuration; null if somebody changed the service by hand, which the next apply corrects.",
+        "The generated HAProxy configuration. It is sensitive only so that a plan does not print it; null if somebody changed the service by hand, which the next apply corrects.",
     }),
     version: ofService.version,
     healthy: ofService.healthy,
