@@ -32,6 +32,10 @@ export class Unprinted implements IResolvable {
   resolve(): string {
     return sensitive(this.value);
   }
+
+  toString(): string {
+    return this.resolve();
+  }
 }
 
 /** Terraform's expressions write texts, lists and objects as JSON does. */

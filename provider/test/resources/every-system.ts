@@ -28,7 +28,7 @@ function declare({ Cluster, Host, File }: typeof Covey, stack: TerraformStack): 
 }
 
 /** Terraform's configuration. References to other resources are replaced, as an apply would do. */
-export function everySystem(covey: typeof Covey, accessKey: string) {
+export function everySystem(covey: typeof Covey, accessKey: string): Record<string, unknown> {
   const stack = new TerraformStack(new App(), "stack");
   declare(covey, stack);
   const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, Resources> };
