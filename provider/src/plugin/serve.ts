@@ -35,20 +35,17 @@ export interface ServeOptions {
  */
 const PARENT_CHECK_MS = 2000;
 
-/**
- * Makes V8 optimize a function only after it has run twenty times as much as by default. V8 renamed
- * the flags in Node.js 21, and it complains about unknown flags.
- */
-const OPTIMIZE_LATER =
-  Number.parseInt(process.versions.node, 10) < 21
-    ? "--interrupt-budget=1500000"
-    : "--invocation-count-for-maglev=8000 --invocation-count-for-turbofan=60000";
-
-/**
- * V8 optimizes functions later and inlines less code. Most providers run for only a few seconds,
- * and then the optimizer's threads cost more CPU time than they save.
- */
-export const OPTIMIZE_LESS = `${OPTIMIZE_LATER} --max-inlined-bytecode-size-cumulative=150`;
+/** V8's flags for a large plan. */
+export const OPTIMIZE_LESS = [
+  // V8 optimizes a function twenty times later, and inlines less code. Most providers run for only
+  // a few seconds, and then the optimizer's threads cost more CPU time than they save.
+  "--invocation-count-for-maglev=8000",
+  "--invocation-count-for-turbofan=60000",
+  "--max-inlined-bytecode-size-cumulative=150",
+  // The young generation keeps its size. V8 would double it whenever enough objects have outlived a
+  // collection, as those of waiting calls do. That costs about 25 MB and saves no time.
+  "--semi-space-growth-factor=1",
+].join(" ");
 
 const SHUTDOWN = "/plugin.GRPCController/Shutdown";
 
