@@ -19,11 +19,25 @@ import { lastRelease, releasedConstructs, unpackRelease } from "./released";
 const folder = join(repository, "constructs/test/released");
 const programsFile = join(folder, "manual.ts");
 
-/** They need another package or another `repository`, or are parts of the class in `examples/own-system`. */
+/** They need another package, or are parts of the class in `examples/own-system`. */
 const leftOut =
-  /^docs\/(guides\/ci.md 2|guides\/testing.md 2|start\/constructs.md 3|systems\/hdfs.md 2|systems\/own-system.md)/;
+  /^docs\/(guides\/ci.md 2|guides\/testing.md 2|start\/constructs.md 3|systems\/own-system.md)/;
 
-/** The code blocks that are statements, by `PAGE NUMBER`. Others show single props. */
+/** Makes statements of a block that shows a single prop, or that means a URL by `repository`. */
+function completed(code: string): string {
+  if (code.includes("{ repository, password"))
+    return `const repository = "s3:s3.example.org/backups";\n${code}`;
+  if (!/^\w+: /.test(code)) return code;
+  const prop = code.replace(/;\n$/, "");
+  if (!code.startsWith("listeners:")) return `cluster.addService("shop", { image, ${prop} });\n`;
+  const services = [...new Set(code.match(/(?<=service: )\w+/g))].map(
+    (name) => `const ${name} = cluster.addService("${name}", { image, port: 80 });\n`,
+  );
+  const https = 'https: { domains: ["shop.example.org"] }';
+  return `${services.join("")}cluster.addLoadBalancer("front", { ${https}, ${prop} });\n`;
+}
+
+/** The code blocks by `PAGE NUMBER`. */
 async function blocks(): Promise<[title: string, code: string][]> {
   const tree = mkdtempSync(join(tmpdir(), "covey-manual-"));
   try {
@@ -35,11 +49,11 @@ async function blocks(): Promise<[title: string, code: string][]> {
         [...readFileSync(file, "utf8").matchAll(/^ *```ts\n(.*?)^ *```/gms)].map(
           ([, code = ""], index): [string, string] => [
             `${relative(tree, file)} ${index + 1}`,
-            code,
+            completed(code),
           ],
         ),
       )
-      .filter(([title, code]) => !leftOut.test(title) && !/^\w+: /.test(code));
+      .filter(([title]) => !leftOut.test(title));
   } finally {
     rmSync(tree, { recursive: true, force: true });
   }

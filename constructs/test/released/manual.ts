@@ -201,6 +201,47 @@ export const manual: Readonly<Record<string, ManualProgram>> = {
       listeners: [{ port: 80, service: shop, rules: [{ path: "/api", service: api }] }],
     });
   },
+  "docs/guides/load-balancing.md 2": ({ cluster, image }) => {
+    const web = cluster.addService("web", { image, port: 80 });
+    const orders = cluster.addService("orders", { image, port: 80 });
+    cluster.addLoadBalancer("front", {
+      https: { domains: ["shop.example.org"] },
+      listeners: [
+        {
+          port: 443,
+          service: web,
+          rules: [{ path: "/shop.Orders", service: orders, http2: true }],
+        },
+      ],
+    });
+  },
+  "docs/guides/load-balancing.md 3": ({ cluster, image, password }) => {
+    const shop = cluster.addService("shop", { image, port: 80 });
+    cluster.addLoadBalancer("front", {
+      https: { domains: ["shop.example.org"] },
+      listeners: [
+        {
+          port: 443,
+          service: shop,
+          gzip: true,
+          rateLimit: { requests: 100 },
+          rules: [
+            { path: "/admin", service: shop, allow: ["10.0.0.0/8"], users: { ops: password } },
+            { path: "/login", service: shop, rateLimit: { requests: 5, per: "1m" } },
+          ],
+        },
+      ],
+    });
+  },
+  "docs/guides/load-balancing.md 4": ({ cluster, image, cloudflare }) => {
+    const shop = cluster.addService("shop", { image, port: 80 });
+    cluster.addLoadBalancer("front", {
+      https: { domains: ["shop.example.org"] },
+      listeners: [
+        { port: 443, service: shop, trustProxy: { from: cloudflare, header: "cf-connecting-ip" } },
+      ],
+    });
+  },
   "docs/guides/network.md 1": ({ cluster }) => {
     // The cluster has the props `encryption: true` and `network: { isolation: "enforce" }`.
     const api = cluster.addService("api", { image: "api:1", port: 8080 });
@@ -326,6 +367,12 @@ export const manual: Readonly<Record<string, ManualProgram>> = {
       files: { "/usr/share/nginx/html/index.html": "Hello from Covey\n" },
     });
   },
+  "docs/guides/tasks.md 2": ({ cluster, image }) => {
+    cluster.addService("shop", {
+      image,
+      container: { volumes: [{ source: "orders-db", target: "/var/lib/postgresql/data" }] },
+    });
+  },
   "docs/guides/tasks.md 3": ({ cluster, machine }, { File }) => {
     cluster.addService("shop", {
       image: "shop:1",
@@ -339,6 +386,14 @@ export const manual: Readonly<Record<string, ManualProgram>> = {
   },
   "docs/guides/tasks.md 4": ({ cluster, db }) => {
     cluster.addService("web", { image: "shop:1", secretEnv: { PGPASSWORD: db.password } });
+  },
+  "docs/guides/tasks.md 5": ({ cluster, image }) => {
+    cluster.addService("shop", {
+      image,
+      artifacts: [
+        { url: "https://example.com/site.tar.gz", sha256: "...", path: "/srv/site", extract: true },
+      ],
+    });
   },
   "docs/guides/tasks.md 6": ({ cluster, host }) => {
     const node = cluster.addNode("a", host, { resources: { sets: { licences: ["a", "b"] } } });
@@ -534,6 +589,10 @@ export const manual: Readonly<Record<string, ManualProgram>> = {
       files: hdfs.clientFiles(),
       command: ["hdfs", "dfs", "-ls", "/"],
     });
+  },
+  "docs/systems/hdfs.md 2": ({ cluster, password }) => {
+    const repository = "s3:s3.example.org/backups";
+    cluster.addHdfs("data", { backup: { repository, password, every: "1h" } });
   },
   "docs/systems/hdfs.md 3": ({ cluster, hdfs, password }) => {
     cluster.addLoadBalancer("front", {

@@ -1,5 +1,5 @@
 /** Supplies what the manual's programs take for granted: a cluster, and what earlier text has declared. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { App, TerraformStack, Testing } from "cdktf";
@@ -21,11 +21,15 @@ export class Surroundings {
   readonly key = `AQ${"A".repeat(36)}==`;
   readonly image = "shop:7";
   readonly size = "1GiB";
+  readonly cloudflare = ["198.51.100.0/24"];
   readonly machine = { ipv4Address: "10.0.0.9" };
   #stack: TerraformStack | undefined;
   #cluster: Covey.Cluster | undefined;
 
-  constructor(private readonly covey: Constructs) {}
+  constructor(
+    private readonly covey: Constructs,
+    private readonly isInDocker = false,
+  ) {}
 
   get stack(): TerraformStack {
     return (this.#stack ??= new TerraformStack(this.app, "given"));
@@ -35,9 +39,10 @@ export class Surroundings {
     return new Construct(this.stack, "site");
   }
 
-  /** The pages on systems without passwords ask for the firewall. */
+  /** The pages on systems without passwords ask for the firewall, which no node in Docker can have. */
   get cluster(): Covey.Cluster {
-    this.#cluster ??= new this.covey.Cluster(this.stack, "given", { voters: 3, firewall: true });
+    const firewall = !this.isInDocker;
+    this.#cluster ??= new this.covey.Cluster(this.stack, "given", { voters: 3, firewall });
     return this.#cluster;
   }
 
@@ -102,28 +107,37 @@ const files = [
 type Resources = Readonly<Record<string, Readonly<Record<string, Record<string, unknown>>>>>;
 
 /**
- * Synthesizes the program in a folder of its own, and gives each of its clusters enough nodes.
- * @returns the resources by their addresses
+ * Synthesizes the program in the folder, and gives each of its clusters enough nodes.
+ * @returns the configuration of each stack
  */
-export function resourcesOf(
-  program: ManualProgram,
-  covey: Constructs,
-): Map<string, Record<string, unknown>> {
-  const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), "covey-manual-"))];
+export function stacksOf(program: ManualProgram, covey: Constructs, folder: string): string[] {
+  const before = process.cwd();
   try {
     process.chdir(folder);
-    for (const file of files) {
+    for (const file of files.filter((one) => !existsSync(one))) {
       mkdirSync(join(file, ".."), { recursive: true });
       writeFileSync(file, "FROM scratch\n");
     }
-    const given = new Surroundings(covey);
+    const given = new Surroundings(covey, String(program).includes("Host.docker("));
     program(given, covey);
     for (const one of given.app.node.findAll())
       if (one instanceof covey.Cluster) addNodes(one, covey);
     const stacks = given.app.node.children.filter((one) => TerraformStack.isStack(one));
-    return new Map(stacks.flatMap((stack) => addressed(Testing.synth(stack, true))));
+    return stacks.map((stack) => Testing.synth(stack, true));
   } finally {
     process.chdir(before);
+  }
+}
+
+/** The program's resources by their addresses. */
+export function resourcesOf(
+  program: ManualProgram,
+  covey: Constructs,
+): Map<string, Record<string, unknown>> {
+  const folder = mkdtempSync(join(tmpdir(), "covey-manual-"));
+  try {
+    return new Map(stacksOf(program, covey, folder).flatMap(addressed));
+  } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
