@@ -103,7 +103,8 @@ describeWith("namespaces", namespacesProbe, "today's plan", () => {
       const errors: string[] = [];
       for (const stack of await stacks(steps)) errors.push(...(await plans.ofStack(stack)));
       const met = [...open].find(({ refusal }) => errors.some((one) => refusal.test(one)));
-      if (!met) return expect(errors).toEqual([]);
+      expect(met ? [] : errors).toEqual([]);
+      if (!met) return;
       expect(readFileSync(join(repository, "CHANGELOG.md"), "utf8")).toContain(met.inChangelog);
       open.delete(met);
       steps = { ...steps, ...met.step };
