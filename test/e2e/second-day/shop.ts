@@ -117,11 +117,8 @@ export class Shop {
     return fs.readdirSync(this.safe).filter((name) => /^covey-(recovery|backup)-/.test(name));
   }
 
-  /** Removes the built image from this machine, so that only the cluster and its backups have it. */
-  async forgetImage(): Promise<void> {
-    const format = ["--format", "{{.Repository}}:{{.Tag}}"];
-    const tags = await run("docker", ["images", ...format, "covey-build/recovered"]);
-    await attempt("docker", ["rmi", ...tags.split("\n").filter(Boolean)]);
+  forgetImage(): Promise<void> {
+    return forgetBuilt("recovered");
   }
 
   async down(): Promise<void> {
@@ -132,6 +129,13 @@ export class Shop {
       await this.#place.down();
     }
   }
+}
+
+/** Removes a built image from this machine, so that only the cluster and its backups have it. */
+export async function forgetBuilt(name: string): Promise<void> {
+  const format = ["--format", "{{.Repository}}:{{.Tag}}"];
+  const tags = await run("docker", ["images", ...format, `covey-build/${name}`]);
+  await attempt("docker", ["rmi", ...tags.split("\n").filter(Boolean)]);
 }
 
 function inOneLine(result: CommandResult): string {
