@@ -1,4 +1,4 @@
-/** A shop on three hosts, in words that every release since 0.2.0 knows: HTTPS, jobs, and volumes of each form. */
+/** A shop on three hosts, in the words of the last release: HTTPS, domains, jobs, and volumes of each form. */
 import type { ApiClient } from "../../agent/src/contract/index";
 import { coveyApi } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
@@ -9,7 +9,10 @@ import type { ReleasedVersion } from "../../scripts/released";
 import { waitFor } from "../../scripts/wait";
 import { LabCluster, type Program } from "./lab-cluster";
 
+/** The load balancer names this one. */
 export const shopDomain = "shop.example.test";
+/** The service `blog` names this one, and only that service has the page. */
+export const blog = { domain: "blog.example.test", page: "/post.html" } as const;
 /** The host of each form's volume. The volume and the service that mounts it have the form's name. */
 export const hostOfForm = { directory: "h1", image: "h2", btrfs: "h3" } as const;
 
@@ -35,7 +38,7 @@ export class ReleasedShop {
       .shell(
         `truncate -s 2G /tmp/b && mkfs.btrfs -q /tmp/b && mkdir -p ${volumes} && mount -o loop /tmp/b ${volumes}`,
       );
-    const line = `${lab.host("h2").address} ${shopDomain}`;
+    const line = `${lab.host("h2").address} ${shopDomain} ${blog.domain}`;
     for (const host of lab.hosts) await host.shell(`echo '${line}' >> /etc/hosts`);
     const authority = new AcmeServer(lab.host("h1"));
     this.#directory = authority.directory;
@@ -54,6 +57,12 @@ export class ReleasedShop {
         instances: 3,
         constraints: [Constraint.unique("node")],
         env: { GREETING: greeting },
+      });
+      cluster.addService("blog", {
+        ...served,
+        instances: 2,
+        command: ["sh", "-c", `echo post > /www${blog.page}; exec httpd -f -p 80 -h /www`],
+        domains: [blog.domain],
       });
       // The default, midnight, may fall into a test.
       const every = Schedule.cron("0 3 29 2 *", "UTC");
@@ -84,6 +93,7 @@ export class ReleasedShop {
       cluster.addLoadBalancer("front", {
         image: this.place.image(haproxyImage),
         address: "any",
+        servesDomains: true,
         ...on("h2"),
         listeners: [
           { port: 443, service: web },

@@ -1,14 +1,17 @@
 /**
  * A living cluster of the last release, whose program has no flags, moves up under requests. It has
- * jobs, volumes of each form, HTTPS and PostgreSQL. The test adds the line that each refusal names.
+ * jobs, volumes of each form, domains and PostgreSQL. The test takes the steps of
+ * docs/operations/upgrade.md, and adds the line that each refusal names.
  */
 import { type ApiClient, version } from "../../agent/src/contract/index";
 import { storeFormat } from "../../agent/src/migrations/index";
+import { run } from "../../scripts/command";
 import { ensureOldPostgresImage } from "../../scripts/images/postgres-image";
-import { lastRelease } from "../../scripts/released";
+import { ensureResticImage } from "../../scripts/images/restic-image";
+import { lastRelease, releasedVersion } from "../../scripts/released";
 import { waitFor, waitToPass } from "../../scripts/wait";
 import type { Program } from "./lab-cluster";
-import { hostOfForm, ReleasedShop, runsIn, shopDomain } from "./released-shop";
+import { blog, hostOfForm, ReleasedShop, runsIn, shopDomain } from "./released-shop";
 import { expectDone } from "./terraform-project";
 import { underLoad } from "./upgrade-load";
 import { RowWriter } from "./upgrade-rows";
@@ -23,6 +26,7 @@ project.deadlineMs = 900_000;
 const forms = Object.keys(hostOfForm);
 const patience = { deadlineMs: 180_000, everyMs: 500 };
 let postgres: string;
+let restic: string;
 let rows: RowWriter;
 let client: ApiClient | undefined;
 
@@ -46,12 +50,13 @@ async function containers(): Promise<string[]> {
   return texts.flatMap((text) => text.trim().split("\n")).sort();
 }
 
-const certificates = (): Promise<string> =>
+const serialOf = (domain: string): Promise<string> =>
   lab
     .host("h1")
     .shell(
-      `echo | openssl s_client -connect ${shopDomain}:443 2>/dev/null | openssl x509 -serial -noout`,
+      `echo | openssl s_client -connect ${domain}:443 2>/dev/null | openssl x509 -serial -noout`,
     );
+const certificates = (): Promise<string[]> => Promise.all([shopDomain, blog.domain].map(serialOf));
 
 /** Plans until nothing is refused. Returns the lines that it has added to the program. */
 async function followRefusals(): Promise<string[]> {
@@ -63,7 +68,7 @@ async function followRefusals(): Promise<string[]> {
     const before = added.length;
     const [line, allow] = /firewall: \{ allow: (\[.*?\]) \}/.exec(text) ?? [];
     if (line && allow && !added.includes(line)) {
-      place.options = { firewall: { allow: JSON.parse(allow) as string[] } };
+      place.options = { ...place.options, firewall: { allow: JSON.parse(allow) as string[] } };
       added.push(line);
     }
     for (const [, name = ""] of text.matchAll(/Service '(\S+)' would fail .*?'network: "bridge"'/g))
@@ -79,7 +84,8 @@ beforeAll(async () => {
   place.options = { isStranger: true };
   postgres = await ensureOldPostgresImage(() => undefined);
   rows = new RowWriter(place, postgres);
-  await shop.up(lastRelease, [postgres]);
+  restic = await ensureResticImage(() => undefined);
+  await shop.up(lastRelease, [postgres, restic]);
   expectDone(await place.deploy(program));
   for (const form of forms) await shop.inVolume(form, "echo backed up > note");
   for (const job of ["backup-image", "report", "long"])
@@ -97,12 +103,23 @@ afterAll(async () => {
 
 it("names a line for each refusal, and then loses no request or question", async () => {
   const [before, certificate] = [await containers(), await certificates()];
+  const { agent } = await releasedVersion(lastRelease);
+  await run(process.execPath, [agent, "backup"], { cwd: project.dir });
   await place.use();
+  // The volumes and the database inherit it in the deploy that upgrades the agents.
+  place.options = { ...place.options, backup: place.repository(restic) };
   const host = lab.host("h2").address;
   const load = {
     listeners: {
       HTTP: { host, port: 8080 },
       HTTPS: { host, port: 443, tls: { servername: shopDomain, ca: [shop.root] } },
+      domain: {
+        host,
+        port: 443,
+        path: blog.page,
+        headers: { host: blog.domain },
+        tls: { servername: blog.domain, ca: [shop.root] },
+      },
       TCP: { host, port: 7000 },
     },
     nodes: lab.hosts.map(({ address }) => address),
@@ -122,12 +139,20 @@ it("names a line for each refusal, and then loses no request or question", async
   expect(repeated.length).toBeLessThanOrEqual(lab.hosts.length);
   const isKept = (line: string) => forms.some((name) => line.startsWith(`/covey-${name}.`));
   expect((await containers()).filter(isKept)).toEqual(before.filter(isKept));
-  expect(await certificates()).toBe(certificate);
+  expect(await certificates()).toEqual(certificate);
   expectDone(await project.plan());
 });
 
 it("has every row whose commit was confirmed, and takes more", async () => {
   expect(await rows.lost()).toEqual([]);
+});
+
+it("backs up the cluster, and a database and a volume that had no backup", async () => {
+  for (const name of ["db", "directory"]) {
+    await place.covey("run", `backup-${name}`);
+    expect(await place.covey.json("volumes backups", name)).not.toEqual([]);
+  }
+  await place.covey("backup");
 });
 
 it("is closed and encrypted, and its next master numbers the store", async () => {
@@ -160,4 +185,9 @@ it("has the files of each volume, and restores the backup that the release made"
   expect(await waitFor("the task", patience, () => shop.inVolume("image", "cat note"))).toBe(
     "backed up\n",
   );
+});
+
+it("still has every row, and an empty plan", async () => {
+  expect(await rows.lost()).toEqual([]);
+  expectDone(await project.plan());
 });
