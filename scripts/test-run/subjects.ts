@@ -133,7 +133,7 @@ export const subjects: readonly Subject[] = [
     sources: agent(
       "model/ contract/since.ts adapters/consul/store/ migrations/ runtime/migrating-store.ts",
     ),
-    tests: "mixed-versions upgrade-shop upgrade-init",
+    tests: "mixed-versions upgrade-shop upgrade-init all-lost",
   },
   {
     sources: [...agent("frameworks/services/ frameworks/kit/"), ...provider("resources/service/")],

@@ -23,17 +23,24 @@ export function attributeName(name: string, field: Field): string {
   return field.attribute ?? snakeCase(name);
 }
 
-const namesOf = new WeakMap<Fields, readonly (readonly [string, string, Field])[]>();
+type Names = readonly (readonly [name: string, attribute: string, field: Field])[];
+
+const known = new WeakMap<Fields, Names>();
+
+function namesOf(fields: Fields): Names {
+  const names =
+    known.get(fields) ??
+    Object.entries(fields)
+      .filter(([, { internal }]) => internal !== true)
+      .map(([name, field]) => [name, attributeName(name, field), field] as const);
+  known.set(fields, names);
+  return names;
+}
 
 /** The attributes of a resource in the API's form. Null attributes are left out. */
 export function inputOfAttributes(fields: Fields, model: Attributes): Attributes {
-  const names = namesOf.getOrInsertComputed(fields, () =>
-    Object.entries(fields)
-      .filter(([, { internal }]) => internal !== true)
-      .map(([name, field]) => [name, attributeName(name, field), field] as const),
-  );
   const input: Record<string, unknown> = {};
-  for (const [name, attribute, field] of names) {
+  for (const [name, attribute, field] of namesOf(fields)) {
     const value = model[attribute] ?? null;
     if (value !== null) input[name] = inputOfValue(field, value);
   }
