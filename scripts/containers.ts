@@ -1,3 +1,5 @@
+import { EngineRefusal } from "./engine";
+
 /** A container as its engine describes it. */
 export interface ContainerSeen {
   readonly Id: string;
@@ -6,8 +8,15 @@ export interface ContainerSeen {
   readonly Created: string;
   /** The id of its image. */
   readonly Image: string;
-  readonly State: { readonly StartedAt: string; readonly FinishedAt: string };
-  readonly Config: Readonly<Record<string, unknown>>;
+  readonly State: {
+    readonly Status: string;
+    readonly Pid: number;
+    readonly StartedAt: string;
+    readonly FinishedAt: string;
+  };
+  readonly Config: Readonly<Record<string, unknown>> & {
+    readonly Labels: Readonly<Record<string, string>>;
+  };
   readonly HostConfig: Readonly<Record<string, unknown>>;
 }
 
@@ -15,7 +24,7 @@ export interface ContainerSeen {
 export type Ask = (method: string, path: string) => Promise<unknown>;
 
 export interface Wanted {
-  /** `NAME=VALUE`; undefined: any labels. */
+  /** `NAME` or `NAME=VALUE`; undefined: any labels. */
   readonly label?: string;
   /** A part of the name. */
   readonly name?: string;
@@ -36,14 +45,24 @@ export async function listContainers(
   return list.map(({ Id }) => Id);
 }
 
+/** Leaves out a container that is removed between the listing and the look at it. */
 export async function seeContainers(
   ask: Ask,
   wanted: Wanted = {},
 ): Promise<readonly ContainerSeen[]> {
   const ids = await listContainers(ask, wanted);
-  return Promise.all(
-    ids.map((id) => ask("GET", `/containers/${id}/json`) as Promise<ContainerSeen>),
-  );
+  const all = await Promise.all(ids.map((id) => seeContainer(ask, id)));
+  return all.filter((one) => one !== undefined);
+}
+
+/** undefined: the engine has no such container. */
+export async function seeContainer(ask: Ask, id: string): Promise<ContainerSeen | undefined> {
+  try {
+    return (await ask("GET", `/containers/${id}/json`)) as ContainerSeen;
+  } catch (error) {
+    if (error instanceof EngineRefusal && error.status === 404) return undefined;
+    throw error;
+  }
 }
 
 /** Start time by the engine's clock. */

@@ -12,7 +12,18 @@ export interface EngineCall {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Calls Docker's API directly, without its command line. @throws Error with Docker's message */
+/** The engine has answered with a status of 400 or more. */
+export class EngineRefusal extends Error {
+  constructor(
+    call: string,
+    readonly status: number,
+    answer: string,
+  ) {
+    super(`docker ${call}: ${status} ${answer}`);
+  }
+}
+
+/** Calls Docker's API directly, without its command line. @throws EngineRefusal with Docker's message */
 export function engine(method: string, path: string, call: EngineCall = {}): Promise<unknown> {
   const { body, socketPath = dockerSocket, signal } = call;
   const isTar = Buffer.isBuffer(body);
@@ -32,7 +43,7 @@ export function engine(method: string, path: string, call: EngineCall = {}): Pro
         answer.on("end", () => {
           const status = answer.statusCode ?? 500;
           if (status < 400) resolve(text === "" ? undefined : JSON.parse(text));
-          else reject(new Error(`docker ${method} ${path}: ${status} ${text}`));
+          else reject(new EngineRefusal(`${method} ${path}`, status, text));
         });
       },
     );

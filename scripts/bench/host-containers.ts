@@ -11,24 +11,29 @@ export interface Moved {
   readonly restarted: number;
 }
 
-/** Every container on a lab's hosts, at the time of the call. */
+/**
+ * The containers of tasks on a lab's hosts, at the time of the call. A node's self-test has a brief
+ * container too, which would count as a replacement or as a restart.
+ */
 export class HostContainers {
   private constructor(
     private readonly hosts: readonly LabHost[],
+    private readonly label: string,
     private readonly byId: ReadonlyMap<string, ContainerSeen>,
   ) {}
 
-  static async of(hosts: readonly LabHost[]): Promise<HostContainers> {
+  /** @param label the name of a label that only the containers of tasks have */
+  static async of(hosts: readonly LabHost[], label: string): Promise<HostContainers> {
     const lists = await Promise.all(
-      hosts.map((host) => seeContainers((method, path) => host.engine(method, path))),
+      hosts.map((host) => seeContainers((method, path) => host.engine(method, path), { label })),
     );
     const all = lists.flat().map((one) => [one.Id, one] as const);
-    return new HostContainers(hosts, new Map(all));
+    return new HostContainers(hosts, label, new Map(all));
   }
 
   /** Compares the present containers with the recorded ones. */
   async since(killedAtMs: number): Promise<Moved> {
-    const { byId: after } = await HostContainers.of(this.hosts);
+    const { byId: after } = await HostContainers.of(this.hosts, this.label);
     const added = [...after.values()].filter(({ Id }) => !this.byId.has(Id));
     const isRestarted = ({ Id, State }: ContainerSeen): boolean =>
       after.get(Id)?.State.StartedAt !== State.StartedAt;

@@ -101,7 +101,7 @@ async function killAndBoot(
   signal: AbortSignal,
 ): Promise<Kill> {
   const others = lab.hosts.filter((host) => host.name !== victim.name);
-  const before = await HostContainers.of(others);
+  const before = await HostContainers.of(others, "covey.task");
   const killedAt = Date.now();
   await victim.silence();
   const options = { deadlineMs: movedWithinMs, everyMs: 50, signal };

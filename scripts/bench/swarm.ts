@@ -112,7 +112,7 @@ export class Swarm {
   /** Cuts a host's power, waits until its tasks run elsewhere, and boots it again. */
   async killHost(victim: LabHost): Promise<Moved> {
     const others = this.lab.hosts.filter(({ name }) => name !== victim.name);
-    const before = await HostContainers.of(others);
+    const before = await HostContainers.of(others, "com.docker.swarm.task.id");
     const killedAt = Date.now();
     await victim.silence();
     await this.#running(others);

@@ -1,5 +1,6 @@
 import { Resolver } from "node:dns/promises";
 import type { StatusView } from "../../agent/src/contract/index";
+import { seeContainers } from "../containers";
 import type { ChaosCluster, Member } from "./chaos-cluster";
 import type { Glimpse } from "./master-watch";
 import {
@@ -40,27 +41,23 @@ async function pictureOf(
   return { node, address, status, containers, dns: new Map(dns) };
 }
 
-interface Listed {
-  readonly Id: string;
-  readonly Names: readonly string[];
-  readonly Labels: Readonly<Record<string, string>>;
-}
-
 async function containersOf(
   cluster: ChaosCluster,
   host: string,
 ): Promise<readonly ContainerSeen[]> {
-  const ask = (path: string): Promise<unknown> => cluster.lab.host(host).engine("GET", path);
-  const all = (await ask("/containers/json?all=true")) as Listed[];
+  const { lab } = cluster;
+  // A listing alone keeps the old state of a container that started or ended while the disk was full.
+  const all = await seeContainers((method, path) => lab.host(host).engine(method, path), {
+    all: true,
+  });
   // Leaves out containers that are kept only for their logs.
-  const tasks = all.filter(({ Names }) => !Names.some((name) => name.startsWith("/ended-covey-")));
-  return Promise.all(
-    tasks.map(async ({ Id, Labels }) => {
-      // The list keeps the old state of a container that started or ended while the disk was full.
-      const { State } = (await ask(`/containers/${Id}/json`)) as { State: { Status: string } };
-      return { id: Id, running: State.Status === "running", task: Labels["covey.task"] };
-    }),
-  );
+  return all
+    .filter(({ Name }) => !Name.startsWith("/ended-covey-"))
+    .map(({ Id, State, Config }) => ({
+      id: Id,
+      running: State.Status === "running",
+      task: Config.Labels["covey.task"],
+    }));
 }
 
 /**

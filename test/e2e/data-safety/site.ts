@@ -2,6 +2,7 @@
 import { Resolver } from "node:dns/promises";
 import { Duration, Health, Schedule, Size } from "@covey/constructs";
 import type { Backup, Cluster, Postgres } from "@covey/constructs";
+import { seeContainer } from "../../../scripts/containers";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import type { LabHost } from "../../../scripts/lab/lab-host";
 import { ensureOldRsync } from "../../../scripts/old-rsync";
@@ -169,13 +170,17 @@ export class Site {
   /** Asks each host's Docker for the running containers whose task's id begins so. */
   async containers(prefix: string): Promise<Container[]> {
     const running = await containersOf(this.place.lab, prefix);
-    return Promise.all(
+    const found = await Promise.all(
       running.map(async (one) => {
         const { host, id } = one;
-        const { State } = (await host.engine("GET", `/containers/${id}/json`)) as Inspected;
-        return { ...one, root: `/proc/${host.processes.first()}/root/proc/${State.Pid}/root` };
+        const seen = await seeContainer((method, path) => host.engine(method, path), id);
+        if (!seen) return [];
+        return [
+          { ...one, root: `/proc/${host.processes.first()}/root/proc/${seen.State.Pid}/root` },
+        ];
       }),
     );
+    return found.flat();
   }
 
   /** The only container of the service that mounts the volume of files. */
@@ -236,8 +241,4 @@ export class Site {
       return services.every(({ phase }) => phase === "running");
     });
   }
-}
-
-interface Inspected {
-  readonly State: { readonly Pid: number };
 }
