@@ -449,7 +449,6 @@ export const subjects: readonly Subject[] = [
     sources: ["scripts/test-long.ts", "scripts/test-run/official-", "test/e2e/cold-start/"],
     tests: "official-switch",
   },
-  { sources: ["scripts/bench/swarm"], tests: "swarm-managers" },
 ];
 
 export const namesIn = ({ tests }: Subject): string[] => tests.split(/\s+/);
