@@ -16,6 +16,8 @@ const taskCount = 5000;
 const resources = { ...noResources, cpus: 16, memMiB: 16_000, diskMiB: 500_000 };
 /** A third of the master's lease. */
 const longestTurnMs = 100;
+/** The launches come before the measurement, and a busy machine must not fail them. */
+const launchedWithinMs = 300_000;
 
 interface Size {
   readonly services: number;
@@ -70,7 +72,7 @@ async function measure(size: Size, rounds: number): Promise<Figure[]> {
   const fleet = await Fleet.attached(term, nodes);
   const specs = Array.from({ length: size.services }, (_, index) => serviceOf(index, size));
   await term.writer.commit(specs.map((spec) => ({ kind: "put-service", spec })));
-  await waitFor("the tasks", () => {
+  await waitFor("the tasks", launchedWithinMs, () => {
     fleet.work();
     return fleet.acknowledged >= taskCount * 0.99;
   });
