@@ -19,6 +19,7 @@ const needs = [
       ...below("agent", "adapters/ api/ cli/ compat/mesos compat/routes/ lib/files/"),
       ...below("agent", "frameworks/built-in"),
       ...below("constructs", "members/member-set systems/hadoop/installation"),
+      ...below("constructs", "systems/spark/worker-health"),
       ...below("provider", "client/ connection/ resources/contacts resources/node/"),
       ...below("provider", "resources/load-balancer/config-parts"),
       "scripts/",

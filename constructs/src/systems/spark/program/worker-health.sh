@@ -12,14 +12,18 @@ executors_listen() {
   ((open > 0 && open >= $(pgrep --count --full org.apache.spark.executor.)))
 }
 
+# Succeeds if the first call with the name $1 was at least $2 seconds ago.
+has_lasted() {
+  [[ -s $folder/$1 ]] || date +%s >"$folder/$1"
+  (($(date +%s) - $(<"$folder/$1") >= $2))
+}
+
 # An executor that is stopped drops its data at once if no other executor runs. So a new worker
-# counts one check after its executors listen, when they have loaded the application. It waits for
-# six checks at most, because an application may be broken.
+# counts some seconds after its executors listen, when they have loaded the application. It waits for
+# a minute at most, because an application may be broken. The number of checks is no measure of
+# time: a young task is checked ten times a second.
 executors_have_started() {
-  [[ -e $folder/executors-listened ]] && return
-  echo >>"$folder/checks"
-  executors_listen && touch "$folder/executors-listened"
-  (($(wc -l <"$folder/checks") > 6))
+  has_lasted executors-awaited 60 || { executors_listen && has_lasted executors-listened 5; }
 }
 
 if workers=$(page "$SPARK_LEADER:$SPARK_WEB_PORT/json/workers"); then
