@@ -24,6 +24,8 @@ class Machine implements PacketTable {
   fault: string | undefined;
   network: NetworkPlace | undefined;
   tellScopes: ((table: ScopeTable) => void) | undefined;
+  /** Each ends a listing. undefined: listings end at once. */
+  slowListings: (() => void)[] | undefined;
   calls = 0;
   looks = 0;
   agent = this.boot();
@@ -77,7 +79,9 @@ class Machine implements PacketTable {
 
   list(): Promise<string> {
     this.calls++;
-    return Promise.resolve(this.rules ?? "");
+    const listed = this.rules ?? "";
+    if (!this.slowListings) return Promise.resolve(listed);
+    return new Promise((resolve) => this.slowListings?.push(() => resolve(listed)));
   }
 
   remove(): Promise<void> {
@@ -141,6 +145,17 @@ describe("a task", () => {
     await machine.lists("cache", at("10.0.0.2"));
     expect([outcome(), machine.backends()]).toEqual(["starts", ["10.0.0.2:31005"]]);
     expect(machine.rules).toContain(`${linkAddress("prod", "n1", "cache")} tcp dport 6379 goto`);
+  });
+
+  it("does not wait for the listing of rules that are set", async () => {
+    await linked(at("10.0.0.2"));
+    const outcome = await machine.launch({ links: { queue: "queue" } });
+    machine.slowListings = [];
+    await machine.lists("queue", at("10.0.0.3"));
+    expect(outcome()).toBe("waits");
+    machine.slowListings.shift()?.();
+    await machine.pass(0);
+    expect([outcome(), machine.slowListings.length]).toEqual(["starts", 1]);
   });
 
   it("gets an answer to a ping only while the target has an instance", async () => {
@@ -241,6 +256,23 @@ describe("the rules", () => {
     machine.rules = undefined;
     await machine.pass(5000);
     expect(machine.backends()).toEqual(["10.0.0.2:31005"]);
+  });
+
+  it("are listed once between two changes that follow each other", async () => {
+    await linked(at("10.0.0.2"));
+    machine.slowListings = [];
+    for (const address of ["10.0.0.3", "10.0.0.4", "10.0.0.5"]) {
+      await machine.lists("cache", at(address));
+      expect(machine.slowListings).toHaveLength(1);
+      machine.slowListings.shift()?.();
+      await machine.pass(0);
+      expect(machine.backends()).toEqual([`${address}:31005`]);
+    }
+    machine.slowListings.shift()?.();
+    Object.assign(machine, { slowListings: undefined, calls: 0 });
+    await machine.pass(5000);
+    // The check finds them unchanged.
+    expect(machine.calls).toBe(1);
   });
 
   it("are the same for a new agent without Docker and Consul, and then follow again", async () => {

@@ -59,6 +59,8 @@ export class Links implements TaskFirewall {
   private bridges: readonly string[];
   /** The rules in the kernel, and its listing of them. undefined: they must be set. */
   private set: { readonly rules: string; readonly listed: Promise<string | undefined> } | undefined;
+  /** INVARIANT: the rules are not replaced while it is under way. */
+  private listing: Promise<string | undefined> | undefined;
   private fault: string | undefined;
   private mustCompare = false;
   private timer: Timer | undefined;
@@ -152,8 +154,7 @@ export class Links implements TaskFirewall {
     this.timer ??= every(clock, checkEveryMs, () => this.check());
     const rules = rulesOf(this.place, facts);
     // New rules begin with empty sets, and a refused client may have ended at once.
-    const isChange = this.set && rules !== this.set.rules;
-    const noted = Promise.all([this.set?.listed, isChange && this.list()]);
+    const noted = this.set && rules !== this.set.rules ? this.list() : Promise.resolve();
     // After an unreadable file, the rules in the kernel are all that is known.
     if (isEmpty(facts)) return noted.then(() => this.world.tasks() && this.remove());
     if (JSON.stringify(facts) !== JSON.stringify(this.facts)) keepFacts(this.world, facts);
@@ -172,8 +173,13 @@ export class Links implements TaskFirewall {
     this.set = { rules, listed: this.list() };
   }
 
+  /** A listing can take longer than a replacement, so a change shares one that is under way. */
+  private list(): Promise<string | undefined> {
+    return (this.listing ??= this.read().finally(() => (this.listing = undefined)));
+  }
+
   /** Returns the rules in the kernel, if any, and passes on the attempts that it has noted. */
-  private async list(): Promise<string | undefined> {
+  private async read(): Promise<string | undefined> {
     const facts = this.facts ?? noFacts;
     const listing = await this.world.table.list().then(readListing, () => undefined);
     if (listing && !this.stopped) this.world.refused(listing.attempts, facts);
