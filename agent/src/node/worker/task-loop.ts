@@ -116,10 +116,7 @@ export class TaskLoop {
     task.retry?.cancel();
     task.doing = undefined;
     try {
-      while (this.isAskedAgain(task)) {
-        task.again = false;
-        await this.steps(task);
-      }
+      while (this.isAskedAgain(task)) await this.steps(task);
       task.attempt = 0;
       this.engine.answered({ taskId: task.spec.id, step: undefined });
     } catch (error) {
@@ -153,7 +150,9 @@ export class TaskLoop {
     if (task.succeeded && !task.ending) this.exited({ containerId, exitCode: 0, oomKilled: false });
   }
 
+  /** The next decision covers all that has happened so far, such as the event of the task's own start. */
   private async look(task: Task): Promise<FoundContainer | undefined> {
+    task.again = false;
     const container = await this.looking.run(() => this.world.containers.look(task.spec.id));
     if (container?.state !== "running") task.release();
     if (container) {

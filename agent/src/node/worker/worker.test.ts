@@ -4,6 +4,7 @@ import {
   portOf,
   runningBench as running,
 } from "../../../test/benches/worker-bench";
+import { sleep } from "../../ports/clock";
 
 describe("a container that dies", () => {
   it("is reported from the engine's event, without asking the engine first", async () => {
@@ -31,6 +32,19 @@ describe("a container that dies", () => {
 });
 
 describe("launch", () => {
+  it("looks at the container before and after each step, and not again for the start's event", async () => {
+    const bench = new WorkerBench();
+    await bench.start();
+    // Docker sends the event before it answers.
+    const start = bench.containers.start.bind(bench.containers);
+    bench.containers.start = (id) => start(id).then(() => sleep(bench.clock, 10));
+    const look = jest.spyOn(bench.containers, "look");
+    bench.launch(benchTask("t1", { ports: [] }));
+    await bench.clock.advanceSettled(1000);
+    expect(bench.states("t1")).toEqual(["TASK_RUNNING"]);
+    expect(look).toHaveBeenCalledTimes(3);
+  });
+
   it("creates and starts one container, reports it and shows it in the catalog", async () => {
     const bench = await running("t1");
     expect(bench.containers.journal).toEqual(["create t1", "start t1"]);
