@@ -2,6 +2,7 @@ import type { ServiceInput } from "../../../agent/src/contract/index";
 import { type ContainerSeen, startedAtMs } from "../../containers";
 import { withLab } from "../../lab/lab";
 import { demoImage } from "../../paths";
+import { waitFor } from "../../wait";
 import { median, type Figure } from "../figure";
 import { withScratch } from "../scratch";
 import { Swarm } from "../swarm";
@@ -40,6 +41,7 @@ export function runDeployBench(rounds: number): Promise<Figure[]> {
       const measure = async (node: OneAgent): Promise<Figure[]> => {
         await node.run({ ...serviceOn("host", image), name: "pull", instances: 1 });
         await node.remove("pull");
+        await testItself(node);
         const all: Round[] = [];
         while (all.length < rounds * networks.length)
           for (const network of networks) all.push(await deployOnce(node, swarm, network, image));
@@ -48,6 +50,14 @@ export function runDeployBench(rounds: number): Promise<Figure[]> {
       return withOneAgent("bench-deploy", measure, { docker });
     }),
   );
+}
+
+/** A new agent's first self-test would otherwise fall into one of the first rounds. */
+function testItself(node: OneAgent): Promise<void> {
+  return node.agents.withClient(async (client) => {
+    await client.runSelfTest();
+    await waitFor("the self-test", node.every(100), async () => !(await client.selfTest()).running);
+  });
 }
 
 async function deployOnce(
