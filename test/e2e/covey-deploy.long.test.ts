@@ -131,7 +131,9 @@ it("says that a new volume returns only by a command, as what-if then does", asy
   wish({ withStore: true });
   expect(await covey("deploy", "--yes")).toMatch(/what-if: if node-\d dies, volume 'data' is down/);
   await waitToPass("the standby copy", { deadlineMs: 300_000, everyMs: 1000 }, async () => {
-    expect(await covey("what-if")).toContain("survives once you have run the command below");
+    expect(await covey("what-if")).toMatch(
+      /volume data +down until someone acts +writes since the standby/,
+    );
   });
 });
 

@@ -5,7 +5,7 @@ import { servicesUsedBy } from "../../model/leads-to";
 import { type ServiceInput, serviceInputFields } from "../../model/service";
 import type { Values } from "../terraform/output";
 import type { Difference } from "./differences";
-import { clusterOf, likelyValues, type Thing, topOf, unknown } from "./things";
+import { likelyValues, type Thing, topOf, unknown } from "./things";
 
 type Words = (thing: Thing, values: Values) => string | undefined;
 type Rules = Partial<Record<"create" | "update" | "delete", Words>>;
@@ -68,7 +68,7 @@ export function pausesOf(things: readonly Thing[]): string[] {
   );
   return services.filter(pauses).map((thing) => {
     const { name } = likelyValues(thing);
-    const near = services.filter((one) => clusterOf(one) === clusterOf(thing));
+    const near = services.filter((one) => one.cluster === thing.cluster);
     const names = new Set(near.map((one) => likelyValues(one)["name"]));
     const uses = (one: Thing): boolean =>
       servicesUsedBy(likelyValues(one), (other) => names.has(other)).includes(String(name));

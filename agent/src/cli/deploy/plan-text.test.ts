@@ -106,6 +106,20 @@ test("a plan names each job that it runs, and each instance that it stops", () =
   ]);
 });
 
+test("a new thing without an id is in the cluster whose key it has", () => {
+  const made = { before: null, actions: ["create"], after: { id: undefined, cluster: "key" } };
+  const resource_changes = [
+    resource("covey_volume", "data", {}, made),
+    service("web", { cluster: "key" }),
+    resource("aws_instance", "x", {}),
+  ];
+  expect(thingsOf({ resource_changes }).map(({ cluster }) => cluster)).toEqual([
+    "shop",
+    "shop",
+    undefined,
+  ]);
+});
+
 test("a replacement does not hide that it takes an imported thing", () => {
   const change = { after: {}, actions: ["delete", "create"], importing: {} };
   expect(shown([resource("aws_instance", "x", {}, change)])).toContain(

@@ -5,7 +5,7 @@ import { breachSentence, thingKey, thingTitle } from "../../contract/text/effect
 import type { PromiseView } from "../../contract/what-if";
 import { errorMessage } from "../../model/error-message";
 import type { Clusters } from "./clusters";
-import { clusterOf, type Thing, unknown } from "./things";
+import { type Thing, unknown } from "./things";
 
 const afterwards = "Run 'covey what-if' after the deploy.";
 
@@ -20,7 +20,7 @@ export async function survivalLines(
   const ofNodes = changed.filter(({ type }) => type === "covey_node");
   if (ofNodes.some(({ before }) => !before))
     return [`what-if: the room of new nodes is not known yet. ${afterwards}`];
-  const byCluster = Map.groupBy(changed, clusterOf);
+  const byCluster = Map.groupBy(changed, ({ cluster }) => cluster);
   const lines = await Promise.all(
     [...byCluster].map(async ([name, own]) => {
       if (name === undefined) return [];

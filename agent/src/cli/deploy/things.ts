@@ -10,6 +10,8 @@ export interface Thing {
   readonly type: string;
   /** Such as `service web`. A resource of another provider has its address. */
   readonly title: string;
+  /** undefined: it is not Covey's, or is new while its cluster's key is not known. */
+  readonly cluster: string | undefined;
   /** undefined: it stays as it is. */
   readonly action: Action | undefined;
   readonly before: Values | undefined;
@@ -30,6 +32,7 @@ export function thingsOf(plan: Plan): Thing[] {
   const written = new Map(resources?.map(({ address, expressions }) => [address, expressions]));
   const managed = (plan.resource_changes ?? []).filter(({ mode }) => mode === "managed");
   const namesakes = Map.groupBy(managed, titleOf);
+  const clusters = clustersByKey(managed);
   return managed.map((one) => {
     const { address, type, change } = one;
     const [title, action, found] = [titleOf(one), actionOf(one), drifted.get(address)];
@@ -39,6 +42,7 @@ export function thingsOf(plan: Plan): Thing[] {
       address,
       type,
       title: isShared ? `${title} (${printable(address)})` : title,
+      cluster: clusterInId(one) ?? clusters.get(change.after?.["cluster"]),
       action,
       before: change.before ?? undefined,
       after: change.after ? { ...change.after, ...unknownIn(change.after_unknown) } : undefined,
@@ -59,10 +63,18 @@ export function likelyValues({ before, after }: Thing): Values {
   return { ...before, ...Object.fromEntries(known) };
 }
 
-/** undefined: it is not Covey's, or is new while its cluster's key is not known. */
-export function clusterOf(thing: Thing): string | undefined {
-  const { id } = likelyValues(thing);
-  return thing.type.startsWith("covey_") && typeof id === "string" ? id.split("/")[0] : undefined;
+/** The names of clusters by their keys. A new volume has no id yet, but has the key that others have. */
+function clustersByKey(all: readonly ResourceChange[]): Map<unknown, string> {
+  const named = all.flatMap((one) => {
+    const [key, name] = [one.change.after?.["cluster"], clusterInId(one)];
+    return typeof key === "string" && name !== undefined ? [[key, name] as const] : [];
+  });
+  return new Map(named);
+}
+
+function clusterInId({ type, change: { before, after } }: ResourceChange): string | undefined {
+  const id = after?.["id"] ?? before?.["id"];
+  return type.startsWith("covey_") && typeof id === "string" ? id.split("/")[0] : undefined;
 }
 
 function titleOf({ address, type, change }: ResourceChange): string {
