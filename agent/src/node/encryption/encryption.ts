@@ -94,6 +94,7 @@ export class Encryption {
     this.peers = new KnownPeers(world, options, () => void this.update());
     this.probes = new Probes({
       clock,
+      address: options.address,
       echo: (address, bytes) => machine.echo(address, bytes),
       changed: (isLost) => void (isLost ? this.repair() : this.update()),
     });

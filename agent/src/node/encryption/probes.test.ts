@@ -14,6 +14,7 @@ class Network {
   largest = 1420;
   readonly probes = new Probes({
     clock: this.clock,
+    address: "0",
     changed: () => undefined,
     echo: (address, bytes) => {
       this.sent.push(address);
@@ -41,6 +42,28 @@ describe("probes", () => {
       expect([probes.isReached(a), probes.faultOf(a)]).toEqual([true, undefined]);
     },
   );
+
+  it("of two nodes that begin together never cross again", async () => {
+    const clock = new VirtualClock();
+    const sentAt: number[] = [];
+    const echo = (_address: string, bytes: number): Promise<boolean> => {
+      if (bytes === 1420) sentAt.push(clock.nowMs());
+      return Promise.resolve(false);
+    };
+    for (const [own, other] of [
+      [a, b],
+      [b, a],
+    ] as const)
+      new Probes({ clock, echo, address: own.name, changed: () => undefined }).follow(
+        [other],
+        1420,
+      );
+    await clock.advanceSettled(30_000);
+    const [, ...gaps] = sentAt.slice(1).map((atMs, index) => atMs - (sentAt[index] ?? 0));
+    expect(gaps).toHaveLength(8);
+    // WireGuard adds up to a third of a second to its own timer.
+    expect(Math.min(...gaps)).toBeGreaterThan(334);
+  });
 
   it("test one sound path at a time, and no agent that is down", async () => {
     const { clock, probes, sent } = new Network();

@@ -6,6 +6,11 @@ import type { Peer } from "./known-peers";
 /** WireGuard needs up to 15 s to replace a session that the peer has lost. */
 const confirmedAfter = 5;
 const attemptEveryMs = 5000;
+/**
+ * Two handshakes that cross each other both fail, and WireGuard begins the next one after 5 s. Probes
+ * at the same pace would make those cross too. So the node with the greater address waits longer.
+ */
+const yieldsForMs = 500;
 /** They fit into paths of 1480, 1450, 1400, 1360, 1280 and 1080 bytes, and into any path. */
 const smallerMtus = [1400, 1370, 1320, 1280, 1200, 1000, wireguard.mtu.least];
 
@@ -24,6 +29,8 @@ interface Path {
 
 interface ProbesWorld extends Pick<WireguardMachine, "echo"> {
   readonly clock: Clock;
+  /** This node's own. */
+  readonly address: string;
   /** Called after each lost probe, and when a peer is reached at last. */
   readonly changed: (isLost: boolean) => void;
 }
@@ -77,6 +84,7 @@ export class Probes {
 
   private async judge(address: string, path: Path): Promise<void> {
     const { clock, echo, changed } = this.world;
+    const everyMs = attemptEveryMs + (this.world.address > address ? yieldsForMs : 0);
     for (let attempt = 1; this.paths.get(address) === path; attempt++) {
       const [wasReached, startMs] = [path.isReached, clock.nowMs()];
       const isLast = attempt === confirmedAfter || path.fault !== undefined;
@@ -87,7 +95,7 @@ export class Probes {
         path.fault = path.isReached ? undefined : { fitting: sizes[passed.indexOf(true)] };
       if (!(wasReached && path.isReached)) changed(!path.isReached);
       if (isLast || path.isReached) return;
-      await sleep(clock, Math.max(0, startMs + attemptEveryMs - clock.nowMs()));
+      await sleep(clock, Math.max(0, startMs + everyMs - clock.nowMs()));
     }
   }
 }
