@@ -41,7 +41,10 @@ const rules: Readonly<Record<string, Rules>> = {
     },
     delete: () => "it runs no more",
   },
-  covey_image: { create: () => "it is built", update: () => "it is built" },
+  covey_image: {
+    create: () => "it is built",
+    update: (thing) => (changes(thing, "source_hash") ? "it is built" : undefined),
+  },
   covey_volume: {
     delete: (_thing, { on_destroy }) =>
       on_destroy === "delete" ? "ITS DATA IS DELETED" : "its data is kept",
@@ -125,8 +128,11 @@ function ownDifferences({ differences }: Thing): Difference[] {
   return differences.filter((one) => !["cluster", "program_digest"].includes(String(topOf(one))));
 }
 
-function effectOnNode(thing: Thing): string | undefined {
-  if (changes(thing, "address", "data_dir", "machine_id")) return "it is installed anew";
+function effectOnNode(thing: Thing, values: Values): string | undefined {
+  // Address and folder are unknown while the voters change. A first id only names the present server.
+  const isMoved = changes({ ...thing, after: values }, "address", "data_dir");
+  const hasIds = [thing.before, thing.after].every((one) => one?.["machine_id"]);
+  if (isMoved || (hasIds && changes(thing, "machine_id"))) return "it is installed anew";
   if (changes(thing, "status")) return "its agent does not answer, and is started again";
   if (changes(thing, "agent_hash", "runtime_hash", "config_hash"))
     return "its agent restarts, and its tasks keep running";

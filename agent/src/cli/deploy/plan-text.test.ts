@@ -120,6 +120,22 @@ test("a new thing without an id is in the cluster whose key it has", () => {
   ]);
 });
 
+test.each([
+  ["new voters", {}, { after_unknown: { address: true, data_dir: true }, after: {} }, false],
+  ["a first id of its server", { machine_id: null }, { after: { machine_id: "a" } }, false],
+  [
+    "a server that is still to be rented",
+    {},
+    { after_unknown: { machine_id: true }, after: {} },
+    true,
+  ],
+  ["another address", {}, { after: { address: "10.0.0.2" } }, true],
+])("a node is installed anew only in another place: %s", (...[, own, change, isAnew]) => {
+  const values = { address: "10.0.0.1", data_dir: "/data", machine_id: "a", ...own };
+  const lines = shown([resource("covey_node", "n", values, change)]);
+  expect(lines.includes("installed anew")).toBe(isAnew);
+});
+
 test("a replacement does not hide that it takes an imported thing", () => {
   const change = { after: {}, actions: ["delete", "create"], importing: {} };
   expect(shown([resource("aws_instance", "x", {}, change)])).toContain(

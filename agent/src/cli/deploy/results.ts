@@ -57,22 +57,16 @@ function urlRows(
       .filter(({ service, url }) => service === spec.name && url !== undefined)
       .map((one): Row => [one.url ?? "", spec.name, one.problem ?? servingOf(one).label]);
     const first = tasks.find(({ service, healthy }) => service === spec.name && healthy);
-    const ofListeners = (balancerOf(spec)?.settings.listeners ?? [])
-      .filter(
-        ({ mode, loopback, service }) => mode === "http" && !loopback && service !== undefined,
-      )
-      .flatMap(({ port, tls, service = "" }): Row[] =>
-        first && !tls
-          ? [
-              [
-                `http://${first.address}${port === 80 ? "" : `:${port}`}/`,
-                service,
-                `by ${spec.name}`,
-              ],
-            ]
-          : [],
-      );
-    return [...ofDomains, ...ofListeners];
+    return [...ofDomains, ...(first ? listenerRows(spec, first.address) : [])];
+  });
+}
+
+/** A listener with TLS has no certificate for an address. */
+function listenerRows(spec: ServiceView["spec"], address: string): Row[] {
+  const { listeners = [] } = balancerOf(spec)?.settings ?? {};
+  return listeners.flatMap(({ mode, loopback, tls, port, service }): Row[] => {
+    if (mode !== "http" || loopback || tls || service === undefined) return [];
+    return [[new URL(`http://${address}:${port}`).href, service, `by ${spec.name}`]];
   });
 }
 
