@@ -49,7 +49,9 @@ describe("a cluster of three", () => {
       mounting("web", ["uploads"], { instances: 3, ...uses("db") }),
       serviceSpec("api", { instances: 2 }),
     );
-    expect(await judge()).toEqual({ breaches: [] });
+    const afterCommand = (name: string): unknown =>
+      expect.objectContaining({ name, recovery: "covey forget n1" });
+    expect(await judge()).toEqual({ breaches: [], waiting: ["uploads", "web"].map(afterCommand) });
     await cluster.pass(120_000);
     expect(problems()).toEqual([]);
     expect((await effectsOn("api")).map(({ outcome }) => outcome)).toEqual([
