@@ -28,7 +28,10 @@ it.each<[string | undefined, RestoreOptions, string[], string]>([
   } as unknown as ApiClient;
   let said = "";
   const out = (text: unknown): void => void (said += String(text));
-  const screen = { terminal: typed && {}, input: Readable.from([Buffer.from(typed ?? "")]) };
+  const screen = {
+    hasKeyboard: typed !== undefined,
+    input: Readable.from([Buffer.from(typed ?? "")]),
+  };
   await restore(
     client,
     { terminal: { out, error: out }, screen } as unknown as World,
