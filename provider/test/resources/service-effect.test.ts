@@ -49,7 +49,7 @@ const changes: readonly (readonly [Model, string])[] = [
   [{ image: "demo:2", env: { LEVEL: "debug" } }, `${rolling}, because image and env change`],
   [{ memory_mib: 99, secrets: { DB: "x" } }, `${rolling}, because memory_mib and secrets change`],
   [{ health: { ...health, http: "/ready" } }, `${rolling}, because health changes`],
-  [{ revision: "2", instances: 9 }, `${rolling}, because revision changes`],
+  [{ revision: "2", instances: 9 }, "instances are replaced 3 at a time, because revision changes"],
   [
     { exclusive: true, instances: 1 },
     "each instance ends first, then starts, because exclusive changes",
