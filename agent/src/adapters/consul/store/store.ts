@@ -85,7 +85,7 @@ class ConsulStore implements Store {
   private readonly call: ConsulCall;
   private readonly layout: Layout;
   private claimed: { readonly term: number; readonly index: number } | undefined;
-  /** Of the last term that this node has asked for, until it sees a later one. */
+  /** These belong to the last term that this node has asked for, until it sees a later one. */
   private receipts: Receipts | undefined;
   /** The state as last read; its values replace stored values that became unreadable. */
   private known: DesiredState = emptyDesiredState;
