@@ -9,5 +9,5 @@ if (!existsSync(join(__dirname, "constructs/dist/index.js")))
     `covey in ${__dirname} is not built. Where it was installed from git, npm did not run its scripts: allow them, or install the package file of a release (covey-VERSION.tgz). In its repository: npm ci && npm run build`,
   );
 
-if (require.main === module) require("./agent/dist/covey.js");
+if (require.main === module) require("./agent/dist/command.js");
 else module.exports = require("./constructs/dist/index.js");

@@ -5,6 +5,7 @@ const preact = ["preact", "@preact/signals"];
  * layers, so these folders form no cycle.
  */
 const agentLayers = [
+  ["start-command.ts"],
   ["main.ts", "start.ts"],
   ["wiring"],
   ["compat"],
@@ -309,6 +310,7 @@ const layers = {
     wiring: { may: ["*"], npm: ["commander"], node: true },
     "main.ts": { may: ["*"], node: true },
     "start.ts": { may: [], node: true },
+    "start-command.ts": { may: ["start.ts", "lib/files"], node: true },
   },
   provider: {
     plugin: {

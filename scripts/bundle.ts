@@ -117,22 +117,31 @@ const agentParts = new RegExp(
   ].join("|"),
 );
 
-/** Builds one executable file that contains everything except Node.js. */
+/** Builds one executable file that contains everything except Node.js, and `command.js` beside it. */
 export async function bundleAgent(to: string): Promise<void> {
-  const text = await programInParts(join(repository, "agent/src/main.ts"), agentParts, {
-    ...common,
-    // docker-modem brings a copy of an old `node:stream`.
-    alias: { ...common.alias, "readable-stream": "stream" },
-    plugins: [
-      without([...leftOut, ...leftOutOfAgent]),
-      builtinsOnce(),
-      withoutWebAssembly,
-      withConsole,
-    ],
-  });
+  const { whole, command } = await programInParts(
+    join(repository, "agent/src/main.ts"),
+    agentParts,
+    {
+      ...common,
+      // docker-modem brings a copy of an old `node:stream`.
+      alias: { ...common.alias, "readable-stream": "stream" },
+      plugins: [
+        without([...leftOut, ...leftOutOfAgent]),
+        builtinsOnce(),
+        withoutWebAssembly,
+        withConsole,
+      ],
+    },
+  );
   mkdirSync(dirname(to), { recursive: true });
-  writeFileSync(`${to}.new`, text);
-  replaceProgram(to);
+  for (const [path, text] of [
+    [to, whole],
+    [join(dirname(to), "command.js"), command],
+  ] as const) {
+    writeFileSync(`${path}.new`, text);
+    replaceProgram(path);
+  }
 }
 
 /**

@@ -23,6 +23,8 @@ export const nodeImage = defaultNodeImage;
 export const haproxyImage = "covey-haproxy:2";
 
 export const agentBundle = join(repository, "agent/dist/covey.js");
+/** The command `covey` of the npm package. */
+export const coveyCommand = join(repository, "covey.cjs");
 export const providerBundle = join(repository, "provider/dist/terraform-provider-covey");
 /**
  * The npm packages that the provider loads when it first needs them; they must stay beside the

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -8,7 +8,8 @@ import { programInParts } from "./program-parts";
 
 describe("a program in parts", () => {
   const folder = mkdtempSync(join(tmpdir(), "covey-parts-"));
-  const file = join(folder, "program.js");
+  const file = join(folder, "covey.js");
+  const command = join(folder, "command.js");
   const sources = {
     "main.ts": `
       const [, , what] = process.argv;
@@ -36,13 +37,16 @@ describe("a program in parts", () => {
       format: "cjs",
       minifyWhitespace: true,
     } as const;
-    built = await programInParts(join(folder, "main.ts"), /part-\w+\.ts$/, options);
+    const made = await programInParts(join(folder, "main.ts"), /part-\w+\.ts$/, options);
+    built = made.whole;
+    writeFileSync(command, made.command);
   });
   beforeEach(() => writeFileSync(file, built));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  const run = (what: string) =>
-    execFileSync(process.execPath, ["--expose-gc", file, what], {
+  const run = (what: string, start = file, env: NodeJS.ProcessEnv = {}) =>
+    execFileSync(process.execPath, ["--expose-gc", start, what], {
+      env,
       encoding: "utf8",
       stdio: "pipe",
     });
@@ -75,6 +79,37 @@ describe("a program in parts", () => {
         .split("\n")
         .findIndex((one) => one.includes("broken")) + 1;
     expect(() => run("fail")).toThrow(`${file}:${line}:`);
+  });
+
+  describe("from its small starter", () => {
+    const newHome = () => mkdtempSync(join(folder, "home-"));
+    /** How many runs have added to each file of compiled code. */
+    const runsIn = (home: string) =>
+      readdirSync(home, { recursive: true, withFileTypes: true })
+        .filter((one) => one.isFile())
+        .map((one) => readFileSync(join(one.parentPath, one.name)).readUInt8());
+
+    it("runs the same program, and V8 accepts the compiled code of the run before", () => {
+      const HOME = newHome();
+      for (const runs of [1, 2, 3]) {
+        expect(JSON.parse(run("text", command, { HOME }))).toEqual(said);
+        expect(runsIn(HOME)).toEqual([runs, runs]);
+      }
+    });
+
+    it("names the whole file and its line in an error, also from compiled code", () => {
+      const HOME = newHome();
+      const line = built.split("\n").findIndex((one) => one.includes("broken")) + 1;
+      for (let runs = 0; runs < 2; runs++)
+        expect(() => run("fail", command, { HOME })).toThrow(`${file}:${line}:`);
+    });
+
+    it("alone keeps compiled code, and not under sudo", () => {
+      const HOME = newHome();
+      run("text", file, { HOME });
+      run("text", command, { HOME, SUDO_UID: "501" });
+      expect(readdirSync(HOME)).toEqual([]);
+    });
   });
 
   it("loads its own part after an upgrade has replaced the file", async () => {

@@ -10,10 +10,15 @@ import type { Part } from "../agent/src/start";
 import { repository } from "./paths";
 
 const prefix = "part:";
-const starter = join(repository, "agent/src/start.ts");
+
+export interface ProgramInParts {
+  readonly whole: string;
+  /** A small file that starts the whole one, which must lie beside it as `covey.js`. */
+  readonly command: string;
+}
 
 /**
- * Returns the text of the file. Each part has its own copy of all that it imports, except other
+ * Returns the texts of the files. Each part has its own copy of all that it imports, except other
  * parts, so it must share no class and no state with its importer. Parts must not import each other
  * in a circle.
  * @param isPart whether the file at this path in the repository begins a part
@@ -22,7 +27,7 @@ export async function programInParts(
   entry: string,
   isPart: RegExp,
   options: BuildOptions,
-): Promise<string> {
+): Promise<ProgramInParts> {
   const entries = new Set([relative(repository, entry)]);
   const plugins = [leaveOutParts(isPart, entries), ...(options.plugins ?? [])];
   const codes = new Map<string, string>();
@@ -34,8 +39,12 @@ export async function programInParts(
     const heading = `// ${path} ${createHash("sha256").update(code).digest("hex").slice(0, 16)}`;
     return { path, heading, text: `${heading}${`\n${code}`.replaceAll("\n", "\n//")}\n` };
   });
-  const head = await codeOf(starter, options);
-  return `${headOf(head, tableOf(texts))}${texts.map(({ text }) => text).join("")}`;
+  const head = async (starter: string): Promise<string> =>
+    headOf(await codeOf(join(repository, "agent/src", starter), options), tableOf(texts));
+  return {
+    whole: `${await head("start.ts")}${texts.map(({ text }) => text).join("")}`,
+    command: await head("start-command.ts"),
+  };
 }
 
 const headLines = 2;

@@ -5,7 +5,7 @@
  */
 import { fstatSync, openSync, readSync } from "node:fs";
 import { createRequire } from "node:module";
-import { runInThisContext } from "node:vm";
+import { runInThisContext, type ScriptOptions } from "node:vm";
 
 export interface Part {
   /** In bytes, from the end of the file back to the part's first line. */
@@ -19,19 +19,25 @@ export interface Part {
 
 type Program = (...world: readonly unknown[]) => void;
 
-/** @param parts by the name that `require` gets; the first is the main program */
-export function start(parts: Readonly<Record<string, Part>>): void {
+/** By the name that `require` gets. The first is the main program. */
+export type Parts = Readonly<Record<string, Part>>;
+
+export function start(
+  parts: Parts,
+  path = __filename,
+  run: (source: string, options: ScriptOptions) => unknown = runInThisContext,
+): void {
   // Stays open, because an upgrade puts another file under this name while the process runs.
-  const file = openSync(__filename, "r");
+  const file = openSync(path, "r");
   const { size } = fstatSync(file);
-  const ofNodeJs = createRequire(__filename);
+  const ofNodeJs = createRequire(path);
   const loaded = new Map<string, { exports: unknown }>();
 
   const sourceOf = ({ fromEnd, bytes, heading }: Part): string => {
     const buffer = Buffer.allocUnsafeSlow(bytes);
     const text = buffer.toString("latin1", 0, readSync(file, buffer, 0, bytes, size - fromEnd));
     if (!text.startsWith(heading) || text.length < bytes)
-      throw new Error(`${__filename} was overwritten while it ran: start it again`);
+      throw new Error(`${path} was overwritten while it ran: start it again`);
     return text.replaceAll("\n//", "\n");
   };
 
@@ -40,12 +46,12 @@ export function start(parts: Readonly<Record<string, Part>>): void {
     if (!part) return ofNodeJs(name);
     const known = loaded.get(name);
     if (known) return known.exports;
-    const program = runInThisContext(sourceOf(part), {
-      filename: __filename,
+    const program = run(sourceOf(part), {
+      filename: path,
       lineOffset: part.linesBefore,
     }) as Program;
     const module = { exports: {} };
-    program(module.exports, load, module, __filename, __dirname);
+    program(module.exports, load, module, path, __dirname);
     loaded.set(name, module);
     return module.exports;
   };

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { agentBundle, binDir, environmentFile } from "../paths";
+import { binDir, coveyCommand, environmentFile } from "../paths";
 import { projectPath, projectVariables } from "../project-environment";
 
 /** Paths of the programs on this machine. */
@@ -14,7 +14,7 @@ interface Programs {
 /** Writes `.covey/env`, which puts cdktf, covey, terraform and consul on a shell's PATH. */
 export function writeEnvironment({ terraform, ...linked }: Programs): void {
   mkdirSync(binDir, { recursive: true });
-  for (const [name, target] of Object.entries({ covey: agentBundle, ...linked }))
+  for (const [name, target] of Object.entries({ covey: coveyCommand, ...linked }))
     put(name, (file) => {
       symlinkSync(target, file);
     });

@@ -2,7 +2,7 @@ import fs from "node:fs";
 import promises, { type FileHandle } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { moveIntoPlace, moveIntoPlaceSync, replaceFile, replaceFileSync } from "./index";
+import { moveIntoPlace, moveIntoPlaceSync, replaceFile, replaceFileSync } from "./replace";
 
 let root: string;
 let path: string;
