@@ -22,12 +22,12 @@ it.each([
   }
 });
 
-it("does not warn of a database's keeper, whose network nobody can choose", async () => {
+it("does not warn of a part of a data system, whose network nobody can choose", async () => {
   const { cluster, config, terraform } = await aService();
   cluster.status = { network: { isolation: "scopes" } };
   try {
-    const content = { kind: "database", name: "shop", within: "db", start_empty: null };
-    const { diagnostics } = await terraform.plan({ ...config, network: "bridge", content });
+    const part = { ...config, network: "bridge", program_digest: "0123456789ab" };
+    const { diagnostics } = await terraform.plan(part);
     expect(diagnostics).toEqual([]);
   } finally {
     await cluster.close();

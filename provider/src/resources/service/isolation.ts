@@ -35,15 +35,16 @@ export async function warnOfLostIsolation(
   plan: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
-  const { name, network, content } = plan;
-  // The keeper of a database or a bucket runs only Covey's program, and no prop chooses its network.
-  if (isUnknown(name) || isUnknown(network) || network === "cluster" || content) return;
+  const { name, network } = plan;
+  if (isUnknown(name) || isUnknown(network) || network === "cluster") return;
+  // A part of a data system runs Covey's own program, and no prop chooses its network.
+  const isChosen = network !== "host" && plan.program_digest === null;
   if (prior?.network === "cluster")
     context.diagnostics.warn(
       "A service leaves the cluster network",
       `Service '${prior.name}' is then not isolated, and its links carry only declared ports. To keep it there, ${wayIn}.`,
     );
-  else if (!prior && network !== "host" && (await isGuestOfIsolatingCluster(context, plan)))
+  else if (!prior && isChosen && (await isGuestOfIsolatingCluster(context, plan)))
     context.diagnostics.warn(
       "A new service is not isolated",
       `The cluster isolates its tasks, but service '${name}' is not on its network, and so reaches every other service. To isolate it, ${wayIn}.`,
