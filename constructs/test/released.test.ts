@@ -65,6 +65,8 @@ it("the examples of the last release compile", () => {
   expect(errors).toEqual([]);
 }, 240_000);
 
+const changelog = readFileSync(join(repository, "CHANGELOG.md"), "utf8");
+
 /** These breaks refuse programs of the manual. A step consists of props of the cluster. */
 const breaks = [
   {
@@ -105,7 +107,7 @@ describeWith("namespaces", namespacesProbe, "today's plan", () => {
       const met = [...open].find(({ refusal }) => errors.some((one) => refusal.test(one)));
       expect(met ? [] : errors).toEqual([]);
       if (!met) return;
-      expect(readFileSync(join(repository, "CHANGELOG.md"), "utf8")).toContain(met.inChangelog);
+      expect(changelog).toContain(met.inChangelog);
       open.delete(met);
       steps = { ...steps, ...met.step };
     }
@@ -129,6 +131,20 @@ describeWith("namespaces", namespacesProbe, "today's plan", () => {
         errors.push(`${file}: ${one}`);
     expect(files.length).toBeGreaterThan(1);
     expect(errors).toEqual([]);
+  }, 240_000);
+
+  it("takes an output of haproxy_config after the changelog's step", async () => {
+    const example = readFileSync(
+      join(examples, "resources/covey_load_balancer/resource.tf"),
+      "utf8",
+    );
+    const withOutput = (step: string) =>
+      plans.ofHcl(
+        `${example}\noutput "a" {\nvalue = covey_load_balancer.front.haproxy_config\n${step}\n}`,
+      );
+    expect(await withOutput("")).toEqual([expect.stringContaining("refers to sensitive values")]);
+    expect(changelog).toContain("give the output `sensitive: true`");
+    expect(await withOutput("sensitive = true")).toEqual([]);
   }, 240_000);
 });
 
