@@ -4,15 +4,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { isFull } from "../../agent/test/share";
-import { attempt, run } from "../../scripts/command";
-import { binDir, demoImage, dockerSocket, repository } from "../../scripts/paths";
+import { binDir, demoImage, repository } from "../../scripts/paths";
 import { packForNpm } from "../../scripts/release/npm-package";
 import { unpackNode } from "../../scripts/release/node-package";
 import { ownPlatform } from "../../scripts/release/platform";
 import { ensureTofu } from "../../scripts/setup-steps/terraform";
 import { NewUser, npmOfMachine, programOnPath } from "./new-user";
+import { lendName } from "./stand-in-images";
 
-const docker = ["-H", `unix://${dockerSocket}`];
 /**
  * Image in the program that `covey init` writes. The test gives its name to a local image, because
  * no registry can be reached.
@@ -33,16 +32,14 @@ interface Way {
 describeWith("docker", dockerProbe, "Covey in a new project", () => {
   const work = mkdtempSync(join(tmpdir(), "covey-package-"));
   let leave: () => Promise<void> = () => Promise.resolve();
-  let isImageOurs = false;
+  let giveBack: (() => Promise<void>) | undefined;
 
   beforeAll(async () => {
-    const found = await attempt("docker", [...docker, "image", "inspect", publicImage]);
-    isImageOurs = found.code !== 0;
-    if (isImageOurs) await run("docker", [...docker, "tag", demoImage, publicImage]);
+    giveBack = await lendName(publicImage, demoImage);
   });
   afterEach(() => leave(), 180_000);
   afterAll(async () => {
-    if (isImageOurs) await run("docker", [...docker, "rmi", "--no-prune", publicImage]);
+    await giveBack?.();
     rmSync(work, { recursive: true, force: true });
   });
 

@@ -1,7 +1,6 @@
 import { defaultImageTable } from "../../constructs/src/systems/default-images";
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { attempt, run } from "../../scripts/command";
 import { coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { ensurePostgresBase } from "../../scripts/images/postgres-image";
@@ -9,18 +8,17 @@ import { ensureResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
 import { Lab } from "../../scripts/lab/lab";
 import type { LabHost } from "../../scripts/lab/lab-host";
-import { binDir, dockerSocket, repository } from "../../scripts/paths";
+import { binDir, repository } from "../../scripts/paths";
 import { findProgram } from "../../scripts/programs";
 import { packForNpm } from "../../scripts/release/npm-package";
 import { installPackages } from "../../scripts/setup-steps/debian-package";
 import { NewUser, npmOfMachine, programOnPath } from "./new-user";
 import { stepsOf, type PageStep } from "./page-steps";
-import { standInForImages } from "./stand-in-images";
+import { lendName, standInForImages } from "./stand-in-images";
 
 const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
 export const domain = "shop.example.test";
 export const secondDomain = "outlet.example.test";
-const docker = ["-H", `unix://${dockerSocket}`];
 const restic = "restic/restic:0.18.1";
 const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
@@ -54,8 +52,8 @@ export class TutorialReader {
   #https = "";
   /** The local image for each official one. */
   #images: Readonly<Record<string, string>> = {};
-  /** The official names that this reader has given to images in the user's own Docker. */
-  readonly #ownTags: string[] = [];
+  /** Each ends the use of an official name in the user's own Docker. */
+  readonly #lent: (() => Promise<void>)[] = [];
   #lastSaid = "";
 
   private constructor(private readonly user: NewUser) {
@@ -119,7 +117,7 @@ export class TutorialReader {
 
   async leave(): Promise<void> {
     await this.lab.down();
-    for (const tag of this.#ownTags) await run("docker", [...docker, "rmi", "--no-prune", tag]);
+    for (const giveBack of this.#lent) await giveBack();
     this.user.leave();
   }
 
@@ -228,11 +226,8 @@ export class TutorialReader {
       "debian:bookworm-slim": "covey-system-base:1",
       [restic]: await ensureResticImage(quiet),
     };
-    for (const [official, local] of Object.entries(ofUser)) {
-      if ((await attempt("docker", [...docker, "inspect", official])).code === 0) continue;
-      await run("docker", [...docker, "tag", local, official]);
-      this.#ownTags.push(official);
-    }
+    for (const [official, local] of Object.entries(ofUser))
+      this.#lent.push(await lendName(official, local));
     await standInForImages({ hosts: this.servers }, this.#images, this.user.home);
   }
 
