@@ -7,7 +7,7 @@ import type { Task } from "./task";
 
 /**
  * Answers from the task's own definition, so the master can run nothing else in a container. Rejects
- * if the task does not run here, or if the engine does not answer.
+ * if the task does not run here, or if the engine or the check of a name does not answer.
  */
 export async function answerFor(
   task: Task | undefined,
@@ -21,7 +21,10 @@ export async function answerFor(
   if (question.kind === "cpu-time")
     return { cpuMs: await world.containers.cpuMs(task.containerId) };
   const fault = await faultOf(task, task.containerId, question, world);
-  return { refusal: typeof fault === "object" ? fault.late : fault };
+  if (typeof fault !== "object") return { refusal: fault };
+  // A slow leader must not count as a follower, which an update stops first and a backup pauses.
+  if (question.kind === "has-name") throw new Error(`its check ${fault.late}`);
+  return { refusal: fault.late };
 }
 
 type ProblemQuestion = Extract<MemberQuestion, { kind: "is-free-of" }>;
