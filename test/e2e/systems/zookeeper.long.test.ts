@@ -305,6 +305,7 @@ it("is deployed anew with one member and a generated password", async () => {
     await place.deploy((cluster) => {
       const single = cluster.addZooKeeper("single", {
         members: 1,
+        startEmpty: true,
         port: 2182,
         quorumPort: 2889,
         electionPort: 3889,
