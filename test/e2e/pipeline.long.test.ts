@@ -232,6 +232,14 @@ describeWith("docker", dockerProbe, "the guides", () => {
         );
         const said = bothStreams(await happens(events.pullRequest("synchronize")));
         expect(said.replaceAll(/[\s│]+(pr-12\s+[\s│]*)?/g, " ")).toContain(refusal);
+        const preview = (await covey.json("services")).find(
+          ({ spec }) => spec.name === "pr-12-web",
+        );
+        expect([refusal, preview?.spec.name, preview?.retired]).toEqual([
+          refusal,
+          "pr-12-web",
+          undefined,
+        ]);
       }
       write(shop, "main.ts", program);
       await expectAnswer("shop.example.org", { text: "first" });

@@ -48,7 +48,7 @@ export class FakeCluster {
   nodes: Json[] | undefined;
   /** The answer to `GET /v1/status`. */
   status: Json = {};
-  /** The answer to dry runs, and the dry runs. */
+  /** The answer to dry runs, which is an error if it has a `status`, and the dry runs. */
   dryRun: Json | undefined;
   readonly dryRuns: Json[] = [];
   /** An error for the next requests, except dry runs. */
@@ -138,7 +138,7 @@ export class FakeCluster {
   #dryRun(name: string, body: string): [number, unknown] {
     this.dryRuns.push(JSON.parse(body) as Json);
     return this.dryRun
-      ? [200, { service: name, ...this.dryRun }]
+      ? [Number(this.dryRun["status"] ?? 200), { service: name, ...this.dryRun }]
       : [404, { code: "not-found", detail: "no such path" }];
   }
 

@@ -193,6 +193,16 @@ test("a service is planned while its cluster does not exist yet", async () => {
   expect(planned).toMatchObject({ id: UNKNOWN, version: UNKNOWN });
 });
 
+test.each([
+  [403, "forbidden", true],
+  [503, "no-master", false],
+  [400, "invalid", false],
+])("the answer %i %s to a dry run fails the plan: %s", async (status, code, fails) => {
+  cluster.dryRun = { status, code, detail: "it is limited to the scopes pr-*" };
+  const refusal = { severity: "error", detail: "It is limited to the scopes pr-*." };
+  expect((await terraform.plan(config)).diagnostics).toMatchObject(fails ? [refusal] : []);
+});
+
 describe("where the cluster has no place for it", () => {
   const full = {
     wanted: 3,

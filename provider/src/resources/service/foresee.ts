@@ -1,10 +1,11 @@
 import type { DryRunView } from "@covey/agent/contract";
+import { ApiError } from "../../client";
 import type { DeferrableContext } from "../../plugin";
 import type { ProviderData } from "../provider-data";
 import { accessOf } from "../cluster-client";
 import { allKnown } from "../known";
 import { askBriefly } from "../plan/ask-briefly";
-import { sentence } from "../problems";
+import { explainedApiError, sentence } from "../problems";
 import { addsNodes } from "../survival/planned-changes";
 import { retiredInTheWay } from "./retire";
 import type { ServiceModel, ServicePlan } from "./schema";
@@ -32,6 +33,7 @@ const footprint = [
  * Warns in the plan if the cluster has no place for all instances at present. Says nothing if the
  * needs are unchanged or not known yet, if the plan adds nodes, or if the cluster cannot tell. The
  * apply finds out then.
+ * @throws PluginError if the key may not have this service. The apply would first remove its predecessor.
  */
 export async function warnWhereNoPlace(
   context: Context,
@@ -42,6 +44,7 @@ export async function warnWhereNoPlace(
   if (!prior && takesOverPlace(planned)) return;
   if (prior && footprint.every((name) => same(planned[name], prior[name]))) return;
   const view = await dryRunOf(context, planned);
+  if (view instanceof ApiError) throw explainedApiError("The key does not allow a service", view);
   if (!view || view.placed >= view.wanted) return;
   const { cluster } = planned as ServiceModel;
   context.providerData.plan.in(cluster).withoutPlace.add(view.service);
@@ -91,7 +94,8 @@ export async function lacksRoomForSuccessor(
   };
   if (!allKnown(needsOf(successor))) return false;
   const view = await dryRunOf(context, successor);
-  return view !== undefined && view.placed < Math.min(view.wanted, running);
+  if (!view || view instanceof ApiError) return false;
+  return view.placed < Math.min(view.wanted, running);
 }
 
 /** A renamed system gets the ports and the room of its former self, which a dry run counts as taken. */
@@ -103,10 +107,18 @@ function needsOf(plan: ServicePlan): unknown[] {
   return footprint.map((name) => plan[name]);
 }
 
-/** undefined: the cluster does not tell. */
-function dryRunOf(context: Context, planned: ServicePlan): Promise<DryRunView | undefined> {
+/** undefined: the cluster does not tell. An error: the key lacks the right. */
+function dryRunOf(
+  context: Context,
+  planned: ServicePlan,
+): Promise<DryRunView | ApiError | undefined> {
   const input = serviceInput(withoutSecrets(knownPart(planned)));
-  return askBriefly(context, planned.cluster, (client, call) => client.dryRun(input, call));
+  return askBriefly(context, planned.cluster, (client, call) =>
+    client.dryRun(input, call).catch((error: unknown) => {
+      if (error instanceof ApiError && error.problem.code === "forbidden") return error;
+      throw error;
+    }),
+  );
 }
 
 /** Services that an earlier deploy has retired are in no state, so the plan does not list their end. */
