@@ -1,9 +1,10 @@
 import { existsSync, mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
+import { allPrograms } from "../../provider/src/connection/prepare/needs";
 import { run } from "../command";
 import { debianMirror } from "../debian-mirror";
 import { hashOf } from "../hash";
-import { cacheDir } from "../paths";
+import { cacheDir, repository } from "../paths";
 import { findProgram } from "../programs";
 import { inScratch, installPackages } from "../setup-steps/debian-package";
 import { say } from "../setup-steps/say";
@@ -16,8 +17,8 @@ const installed = [
 
 /** The guest's repository has these packages and their dependencies. */
 const offered = [
-  ...["docker.io", "docker-cli", "nftables", "rsync", "ca-certificates", "xz-utils"],
-  ...["wireguard-tools", "wireguard-go"],
+  ...["docker.io", "docker-cli", "ca-certificates", "xz-utils"],
+  ...new Set(allPrograms.map(({ apt }) => apt)),
 ];
 
 const packageOfTool = {
@@ -38,7 +39,8 @@ export async function ensureGuestImage(): Promise<string> {
   const missing = Object.entries(packageOfTool).filter(([tool]) => !findProgram(tool));
   if (missing.length > 0) await installPackages(missing.map(([, name]) => name));
   const hook = join(__dirname, "customize.sh");
-  const target = join(cacheDir, `guest-${hashOf([__filename, hook]).slice(0, 12)}`);
+  const needs = join(repository, "provider/src/connection/prepare/needs.ts");
+  const target = join(cacheDir, `guest-${hashOf([__filename, hook, needs]).slice(0, 12)}`);
   if (existsSync(target)) return target;
   say("building the guest's disk from Debian packages (a few minutes)");
   await inScratch("guest", async (scratch) => {

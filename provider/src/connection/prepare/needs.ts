@@ -47,7 +47,7 @@ const wireguardGo = {
   use: "encryption, because the kernel has no WireGuard",
 } as const;
 
-const allPrograms = [...programs, ...wireguardPrograms, wireguardGo];
+export const allPrograms = [...programs, ...wireguardPrograms, wireguardGo];
 
 function missingPrograms({ missing }: Survey): typeof allPrograms {
   return allPrograms.filter(({ name }) => missing.includes(name));
