@@ -83,15 +83,15 @@ describeWith("docker", dockerProbe, "Covey in a new project", () => {
   );
 
   /**
-   * Programs on the user's PATH. With OpenTofu: the Node.js of a release, and Consul. With Terraform:
-   * this machine's Node.js, and no Consul, so that the provider has to fetch it.
+   * Programs on the user's PATH. With OpenTofu: the Node.js of a release. With Terraform: this machine's
+   * Node.js. Without Consul, the provider would ask HashiCorp for it.
    */
   async function programsFor({ terraform }: Way): Promise<Record<string, string>> {
-    const npm = { npm: programOnPath("npm"), npx: programOnPath("npx") };
     const found = (name: string): string => realpathSync(join(binDir, name));
+    const both = { npm: programOnPath("npm"), npx: programOnPath("npx"), consul: found("consul") };
     if (terraform === "terraform")
-      return { ...npm, node: process.execPath, [terraform]: found("terraform") };
+      return { ...both, node: process.execPath, [terraform]: found("terraform") };
     const { program } = await unpackNode(ownPlatform() ?? "linux_amd64", join(work, "node"));
-    return { ...npm, node: program, [terraform]: await ensureTofu(), consul: found("consul") };
+    return { ...both, node: program, [terraform]: await ensureTofu() };
   }
 });
