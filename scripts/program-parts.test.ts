@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -30,6 +30,10 @@ describe("a program in parts", () => {
 
   beforeAll(async () => {
     sources["main.ts"] += `if (what === "large") void import("./part-large");`;
+    for (let number = 0; number < 20; number++) {
+      writeFileSync(join(folder, `part-${number}.ts`), `export const number = ${number};`);
+      sources["main.ts"] += `if (what === "many") void import("./part-${number}");`;
+    }
     for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, name), source);
     const options = {
       bundle: true,
@@ -102,6 +106,13 @@ describe("a program in parts", () => {
       const line = built.split("\n").findIndex((one) => one.includes("broken")) + 1;
       for (let runs = 0; runs < 2; runs++)
         expect(() => run("fail", command, { HOME })).toThrow(`${file}:${line}:`);
+    });
+
+    it("keeps the code of many parts without a warning of Node.js", () => {
+      const env = { HOME: newHome() };
+      const { stderr } = spawnSync(process.execPath, [command, "many"], { env, encoding: "utf8" });
+      expect(stderr).toBe("");
+      expect(runsIn(env.HOME)).toHaveLength(21);
     });
 
     it("alone keeps compiled code, and not under sudo", () => {

@@ -20,6 +20,8 @@ const runsKept = 12;
 const digestBytes = 32;
 
 const flagsAtStart = cachedDataVersionTag();
+/** They share one listener for the exit, because Node.js warns of more than ten. */
+const growing: { readonly compiled: string; readonly runs: number; readonly script: Script }[] = [];
 
 /** Works like `vm.runInThisContext`. */
 export function runCompiled(source: string, options: ScriptOptions): unknown {
@@ -27,13 +29,18 @@ export function runCompiled(source: string, options: ScriptOptions): unknown {
   const kept = compiled === undefined ? undefined : readOwn(compiled);
   const script = new Script(source, { ...options, cachedData: kept?.subarray(1) });
   const runs = script.cachedDataRejected === true ? 0 : (kept?.[0] ?? 0);
-  if (compiled !== undefined && runs < runsKept)
-    process.once("exit", () => {
-      // A large plan sets V8's flags, and V8 rejects code that was compiled under other flags.
-      if (cachedDataVersionTag() === flagsAtStart)
-        keep(compiled, Buffer.concat([Buffer.of(runs + 1), script.createCachedData()]));
-    });
+  if (compiled !== undefined && runs < runsKept) {
+    if (growing.length === 0) process.once("exit", keepAll);
+    growing.push({ compiled, runs, script });
+  }
   return script.runInThisContext();
+}
+
+function keepAll(): void {
+  // A large plan sets V8's flags, and V8 rejects code that was compiled under other flags.
+  if (cachedDataVersionTag() !== flagsAtStart) return;
+  for (const { compiled, runs, script } of growing)
+    keep(compiled, Buffer.concat([Buffer.of(runs + 1), script.createCachedData()]));
 }
 
 /**
