@@ -2,37 +2,57 @@ import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { every } from "../../ports/clock";
 import { systemClock } from "./clock";
 
-type HeapAim = "size" | "speed";
+type HeapAim = "size" | "work" | "speed";
 
 /**
  * For size, V8 keeps its young generation small and collects often, on one thread. With a large
  * state such collections take half of a master's time, and cost it its lease.
+ *
+ * Buffers count towards a small heap's next full collection. Unless that heap may grow during work,
+ * each few megabytes of an image or a log bring one, and they double the work's time.
  */
 const flags: Readonly<Record<HeapAim, string>> = {
-  size: "--optimize-for-size --no-parallel-scavenge",
-  speed: "--no-optimize-for-size --parallel-scavenge",
+  size: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=0",
+  work: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=200",
+  speed: "--no-optimize-for-size --parallel-scavenge --heap-growing-percent=0",
 };
 
 /** An idle agent's heap has about 25 MB. The gap keeps the aim from changing at each collection. */
 const largeAboveMb = 48;
 const smallBelowMb = 32;
+/** A master with 100 checked tasks takes 0.02 cores. */
+const worksAboveCores = 0.25;
 const lookEveryMs = 1000;
 
-export function aimFor(heapMb: number, before: HeapAim): HeapAim {
-  if (heapMb > largeAboveMb) return "speed";
-  return heapMb < smallBelowMb ? "size" : before;
+interface Use {
+  readonly heapMb: number;
+  /** The mean since the last look. */
+  readonly cores: number;
+}
+
+export function aimFor({ heapMb, cores }: Use, before: HeapAim): HeapAim {
+  if (heapMb > (before === "speed" ? smallBelowMb : largeAboveMb)) return "speed";
+  return cores > worksAboveCores ? "work" : "size";
 }
 
 /**
- * Makes V8 save memory while the heap is small, and time while it is large. On the command line
- * `--optimize-for-size` would limit the young generation for good.
+ * Makes V8 save memory while the heap is small and the agent rests, and time otherwise. On the
+ * command line `--optimize-for-size` would limit the young generation for good.
  */
 export function tuneHeap(): void {
   let aim: HeapAim = "size";
+  let usedMs = processorMs();
   setFlagsFromString(flags[aim]);
   every(systemClock, lookEveryMs, () => {
-    const next = aimFor(getHeapStatistics().used_heap_size / 1e6, aim);
+    const [before, heapMb] = [usedMs, getHeapStatistics().used_heap_size / 1e6];
+    usedMs = processorMs();
+    const next = aimFor({ heapMb, cores: (usedMs - before) / lookEveryMs }, aim);
     if (next !== aim) setFlagsFromString(flags[next]);
     aim = next;
   });
+}
+
+function processorMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
