@@ -11,11 +11,11 @@ test("a heap that grows is tuned for speed, until it is clearly small again", ()
 });
 
 test("a small heap may grow only while the agent works", () => {
-  const aims = aimsFor([0.02, 0.9, 0.4, 0.02].map((cores) => [25, cores]));
+  const aims = aimsFor([0.02, 0.9, 0.6, 0.2].map((cores) => [25, cores]));
   expect(aims).toEqual(["size", "work", "work", "size"]);
 });
 
-test("a large heap does not triple under work", () => {
+test("a large heap is tuned for speed under work, too", () => {
   expect(aimsFor([25, 400, 40, 25].map((mb) => [mb, 1]))).toEqual([
     "work",
     "speed",

@@ -13,15 +13,15 @@ type HeapAim = "size" | "work" | "speed";
  */
 const flags: Readonly<Record<HeapAim, string>> = {
   size: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=0",
-  work: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=200",
+  work: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=50",
   speed: "--no-optimize-for-size --parallel-scavenge --heap-growing-percent=0",
 };
 
 /** An idle agent's heap has about 25 MB. The gap keeps the aim from changing at each collection. */
 const largeAboveMb = 48;
 const smallBelowMb = 32;
-/** A master with 100 checked tasks takes 0.02 cores. */
-const worksAboveCores = 0.25;
+/** A task that floods its log takes less, and gains nothing by a larger heap. */
+const worksAboveCores = 0.5;
 const lookEveryMs = 1000;
 
 interface Use {
