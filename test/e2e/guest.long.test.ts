@@ -118,7 +118,7 @@ beforeAll(async () => {
       node: process.execPath,
       ssh: join(__dirname, "ssh-of-home.sh"),
     },
-    env: { ...(await npmOfMachine()), CHECKPOINT_DISABLE: "1" },
+    env: await npmOfMachine(),
     commandWithinMs: 2_400_000,
   });
   lab = new Lab(join(user.home, "../lab"));

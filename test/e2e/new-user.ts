@@ -54,6 +54,9 @@ export class NewUser {
       HOME: this.home,
       TMPDIR: temporary,
       PATH: `${bin ?? ""}:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin`,
+      // Otherwise cdktf and Terraform report each run to HashiCorp, and ask for their latest release.
+      CHECKPOINT_DISABLE: "1",
+      DISABLE_VERSION_CHECK: "1",
       ...options.env,
     };
   }

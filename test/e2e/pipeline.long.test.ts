@@ -91,10 +91,9 @@ async function prepare(): Promise<void> {
     sops: await fromCondaForge("sops", "3.13.1", "go-sops"),
     "age-keygen": await fromCondaForge("age-keygen", "1.3.1", "age"),
   };
-  const quiet = { CHECKPOINT_DISABLE: "1", DISABLE_VERSION_CHECK: "1" };
   common = {
     programs,
-    env: { ...(await npmOfMachine()), ...quiet, TERRAFORM_BINARY_NAME: "tofu" },
+    env: { ...(await npmOfMachine()), TERRAFORM_BINARY_NAME: "tofu" },
   };
   await ensureHaproxyImage(() => undefined);
   packageFile = await packForNpm(work);
