@@ -63,7 +63,7 @@ async function failuresDuring(
   const failures: string[] = [];
   const repeat = async (request: () => Promise<unknown>): Promise<void> => {
     while (!isDone && failures.length === 0)
-      await request().catch((error: unknown) => failures.push(inspect(error)));
+      await Promise.try(request).catch((error: unknown) => failures.push(inspect(error)));
   };
   await Promise.all([ended, ...requests.map(repeat)]);
   return failures;

@@ -8,8 +8,9 @@ type HeapAim = "size" | "work" | "speed";
  * For size, V8 keeps its young generation small and collects often, on one thread. With a large
  * state such collections take half of a master's time, and cost it its lease.
  *
- * Buffers count towards a small heap's next full collection. Unless that heap may grow during work,
- * each few megabytes of an image or a log bring one, and they double the work's time.
+ * Buffers count towards a small heap's next full collection, so each few megabytes of an image bring
+ * one. During work the heap may grow by half, which saves a quarter of the time. More room saves more,
+ * but a search of logs then takes 70 MB instead of 35.
  */
 const flags: Readonly<Record<HeapAim, string>> = {
   size: "--optimize-for-size --no-parallel-scavenge --heap-growing-percent=0",
