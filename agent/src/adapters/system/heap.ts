@@ -21,7 +21,7 @@ const flags: Readonly<Record<HeapAim, string>> = {
 /** An idle agent's heap has about 25 MB. The gap keeps the aim from changing at each collection. */
 const largeAboveMb = 48;
 const smallBelowMb = 32;
-/** A task that floods its log takes less, and gains nothing by a larger heap. */
+/** The agent copies a flood of output with less, and a larger heap does not help there. */
 const worksAboveCores = 0.5;
 const lookEveryMs = 1000;
 
