@@ -56,6 +56,8 @@ class Site {
   readonly clock = this.bench.clock;
   readonly fronts = ["a", "b", "c"].map((name) => new Front(name));
   master = (): Promise<StopAnswer> => Promise.resolve({ nodes: ["a", "b", "c"], isLast: false });
+  /** How long a busy load balancer takes for an answer. */
+  answerMs = tripMs;
   /** Counted from the kill. */
   leftMs = Infinity;
   termMs = Infinity;
@@ -72,7 +74,7 @@ class Site {
       askMaster: () => sleep(clock, tripMs).then(() => this.master()),
       askNode: async (node: string) => {
         const answer = await fronts.find(({ name }) => name === node)!.answer([server]);
-        await sleep(clock, tripMs);
+        await sleep(clock, this.answerMs);
         return answer;
       },
     };
@@ -130,12 +132,13 @@ it.each(seeds)("no request is cut, and the stop follows the last one (seed %d)",
   const site = await new Site().start();
   const { clock, fronts } = site;
   const isLast = random.next() < 0.3;
+  const hung = () => never;
   site.master = pick<Site["master"]>([
     () => Promise.resolve({ nodes: ["a", "b", "c"], isLast }),
     () => Promise.resolve({ nodes: ["a", "b", "c"], isLast }),
     () => Promise.resolve({ isLast: false }),
     () => Promise.reject(new Error("no master is known")),
-    () => never,
+    hung,
   ]);
   const [victim, faultMs] = [pick(fronts), pick([0, 500, 1600, 8000])];
   const fault = pick(["none", "agent restarts", "node dies", "HAProxy hangs"] as const);
@@ -168,7 +171,8 @@ it.each(seeds)("no request is cut, and the stop follows the last one (seed %d)",
   expect(site.cut).toBe(0);
   const silentMs = fault === "none" ? 0 : Math.max(site.leftMs + drainMs, faultMs) + silenceMs;
   expect(site.termMs).toBeLessThan(Math.max(site.leftMs + drainMs, lastEndMs, silentMs) + 1200);
-  expect(site.leftMs).toBeLessThan(isLast ? timeoutMs + 500 : 2500);
+  const askedMs = site.master === hung ? silenceMs : 0;
+  expect(site.leftMs).toBeLessThan((isLast ? timeoutMs : askedMs) + 500);
 });
 
 describe("an instance", () => {
@@ -203,6 +207,29 @@ describe("an instance", () => {
     expect(site.leftMs).toBeGreaterThanOrEqual(20_000);
     expect(site.termMs - site.leftMs).toBeLessThanOrEqual(drainMs);
     expect([site.cut, site.termMs < 23_000]).toEqual([0, true]);
+  });
+
+  it.each([
+    { masterMs: 0, balancerMs: 1200 },
+    { masterMs: 0, balancerMs: 4000 },
+    { masterMs: 0, balancerMs: 8000 },
+    { masterMs: 3000, balancerMs: tripMs },
+    { masterMs: 8000, balancerMs: 8000 },
+  ])("that is the last serves on although answers come late: %j", async (late) => {
+    site.master = () =>
+      sleep(site.clock, late.masterMs).then(() => ({ nodes: ["a"], isLast: true }));
+    site.answerMs = late.balancerMs;
+    site.request(haproxy, 40_000);
+    await site.stop();
+    expect(site.leftMs).toBeGreaterThanOrEqual(40_000);
+    expect(site.cut).toBe(0);
+  });
+
+  it("that is the last waits only so long for a load balancer that says nothing", async () => {
+    asLast();
+    site.fronts[0]!.agent = "mute";
+    await site.stop();
+    expect(site.leftMs).toBeCloseTo(silenceMs, -3);
   });
 
   it("waits while a domain still leads to it, as during a change of master", async () => {

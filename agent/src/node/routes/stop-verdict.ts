@@ -7,10 +7,8 @@
  */
 import type { OpenRequests } from "../../model/open-requests";
 
-/** A restart of an agent takes less. Its load balancer serves on meanwhile. */
+/** An agent restarts in less, and a busy machine answers in less. The instance serves on meanwhile. */
 export const silenceMs = 10_000;
-/** A lull only shortens an outage, so it is not worth waiting for a silent node. */
-const lullSilenceMs = 2000;
 /** A request that was open at the start of a wait counts as slow after this time. */
 const agedMs = 1500;
 
@@ -34,8 +32,7 @@ export interface Sight {
 export function heldUntilMs({ wait, fromMs, heard, isGone }: Sight): number {
   // The mesh knows only the agent, so open requests count although it calls their node dead.
   if (isGone && !heard?.open) return -Infinity;
-  const silentMs =
-    Math.max(fromMs, heard?.atMs ?? fromMs) + (wait === "lull" ? lullSilenceMs : silenceMs);
+  const silentMs = Math.max(fromMs, heard?.atMs ?? fromMs) + silenceMs;
   if (!heard) return silentMs;
   if (wait === "lull" ? isBusy(heard, fromMs) : heard.open > 0 || heard.isRouted)
     return Math.min(silentMs, fromMs + heard.timeoutMs);

@@ -5,9 +5,8 @@ import type { OpenRequests, StopAnswer, StopQuestion } from "../../model/open-re
 import { type Clock, sleep, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import type { RequestWaits } from "../../ports/task-requests";
-import { type Heard, heldUntilMs, type Sight } from "./stop-verdict";
+import { type Heard, heldUntilMs, type Sight, silenceMs } from "./stop-verdict";
 
-const masterWithinMs = 2000;
 /** HAProxy lists all its requests for each answer, so a long wait asks less often. */
 const pause = { firstMs: 100, maxMs: 1000, factor: 1.5 };
 
@@ -46,7 +45,7 @@ export class StopWaits implements RequestWaits {
     const { clock, members, askMaster } = this.world;
     let answer: StopAnswer = { isLast: false };
     const ask = async () => (answer = await askMaster(this.task));
-    await withinMs(clock, masterWithinMs, ask());
+    await withinMs(clock, silenceMs, ask());
     const nodes = answer.nodes ?? members().map(({ record }) => record.name);
     return { nodes, isLast: answer.isLast };
   }
