@@ -78,7 +78,7 @@ it.each([
   ["/dev/net/tun", { survey: `${debian}missing=wg`, trial: "lacks=tun" }, true],
   ["does not start", { trial: "lacks=start" }, true],
   ["route by port", { trial: "lacks=rules" }, true],
-  ["belongs to 'covey_test_n1", { link: deviceOf("test_n1") }, true],
+  ["node 'n1' of cluster 'test'", { link: deviceOf("test_n1") }, true],
   ["UDP port 7443", { cat: socket }, true],
 ])("refuses a machine with %j in plan and apply", async (text, answers, prepare) => {
   const { plan, apply, installed } = machine(answers);
@@ -93,6 +93,18 @@ it("names the one line that a user without root needs, and accepts it", async ()
   await expect(plan()).rejects.toMatchObject({ detail: expect.stringMatching(advice) as string });
   await expect(apply()).rejects.toThrow(advice);
   await expect(plan({ firewall: null, encryption: null })).resolves.toBeUndefined();
+});
+
+it.each([
+  { id: "prod/n2", name: "n2" },
+  { id: UNKNOWN, name: "n2" },
+  { id: "live/n1", name: "n1" },
+])("tells a renamed node to keep its names, and accepts those: %j", async (renamed) => {
+  const answers = { link: deviceOf("prod_n1") };
+  await expect(machine(answers).plan(renamed)).rejects.toMatchObject(
+    refusal("node 'n1' of cluster 'prod'. If you have renamed that node or its cluster, keep"),
+  );
+  await expect(machine(answers).plan({ id: "prod/n1", name: "n1" })).resolves.toBeUndefined();
 });
 
 it("accepts the node's own device and ports", async () => {

@@ -65,10 +65,11 @@ export async function checkEncryption(
 async function whyTaken(connection: Connection, { id, name }: Named): Promise<string | undefined> {
   const owner = await wireguardOwner(programsOn(connection, step, "deploy"));
   if (owner !== undefined) {
+    const [, ownersCluster, ownersName] = owner.split("_");
     // While the cluster is not known, it may be the owner's.
-    const cluster = typeof id === "string" ? id.split("/")[0] : owner.split("_")[1];
+    const cluster = typeof id === "string" ? id.split("/")[0] : ownersCluster;
     if (owner === encryptionTable(cluster ?? "", String(name))) return undefined;
-    return `the device ${wireguard.device} belongs to '${owner}'. ${onlyOne}: remove the other node by a deploy of its own, or use another machine`;
+    return `the device ${wireguard.device} belongs to node '${ownersName}' of cluster '${ownersCluster}'. If you have renamed that node or its cluster, keep these names. ${onlyOne}: for another one, use another machine, or first remove '${ownersName}' by a deploy of its own`;
   }
   // WireGuard listens at every address, so a socket at any of them is in its way.
   const { stdout } = await attempt(connection, "cat", "/proc/net/udp", "/proc/net/udp6");
