@@ -428,7 +428,7 @@ export const subjects: readonly Subject[] = [
   },
   { sources: system("hadoop/hdfs/program"), tests: "renamed-hdfs" },
   { sources: system("ceph/program"), tests: "renamed-ceph" },
-  { sources: system("storm"), tests: "renamed-storm" },
+  { sources: system("storm"), tests: "renamed-storm storm-lost-code" },
   { sources: [...system("hadoop/yarn"), ...system("spark")], tests: "renamed-yarn-spark" },
   {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],

@@ -173,7 +173,8 @@ function watched(body: () => Promise<void>): () => Promise<void> {
       // The run removes its temporary folder when it ends.
       const folder = mkdtempSync(join(repository, ".covey/storm-logs-"));
       for (const part of ["", "-supervisor", "-keeper", "-count", "-idle"]) {
-        const log = await place.covey("logs", `storm${part}`).catch(String);
+        // A period brings the instances that have ended, too.
+        const log = await place.covey("logs", `storm${part}`, "--since", "10m").catch(String);
         writeFileSync(join(folder, `storm${part}.log`), log);
       }
       process.stderr.write(`storm: failed: ${name}; logs are in ${folder}\n${String(error)}\n`);

@@ -10,11 +10,16 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import java
-from nimbus import Nimbus, Refused, blobs_of, say
+from nimbus import Nimbus, Refused, blobs_of, leader, say
 
 HOST = os.environ["HOST"]
 MEMBERS = int(os.environ["MEMBERS"])
 OWN = Nimbus(HOST)
+OTHERS = [
+    Nimbus(f"{os.environ['STORM_NAME']}--{member}.service.consul")
+    for member in range(MEMBERS)
+    if member != int(os.environ["COVEY_MEMBER"])
+]
 
 
 def start():
@@ -26,29 +31,44 @@ def start():
         }
     )
     subprocess.run(["/program/supervise", "--always", "python3", __file__, "watch"], check=True)
+    # A nimbus that is elected at its start without a topology's code often crashes before it can refuse.
+    if not OTHERS and not blobs_here() and not has_leader():
+        remove_lacking()
+    while lost():
+        time.sleep(2)
     java.become(java.daemon_command("nimbus", "org.apache.storm.daemon.nimbus.Nimbus"))
 
 
-def topologies():
+def has_leader():
+    with suppress(OSError):
+        return bool(leader())
+    return False
+
+
+def topologies(asked=OWN):
     # A follower that is asked downloads what it lacks, and so collides with its own copying.
     with suppress(OSError):
-        return Nimbus(OWN.leader_host()).topologies()
-    return OWN.topologies()
+        return Nimbus(asked.leader_host()).topologies()
+    return asked.topologies()
 
 
-def lacking_here():
+def blobs_here():
     # Nimbus counts a copy from the start of its download. The file appears at the end.
-    here = {path.parent.name.removeprefix("data_") for path in Path("/data/blobs").glob("*/data_*/data")}
-    return {one.id for one in topologies() if not here.issuperset(blobs_of(one))}
+    return {path.parent.name.removeprefix("data_") for path in Path("/data/blobs").glob("*/data_*/data")}
 
 
-def lacking_on(host):
-    return {one.id for one in topologies() if Nimbus(host).copies_of(one) == 0}
+def lacking_here(listed):
+    here = blobs_here()
+    return {one.id for one in listed if not here.issuperset(blobs_of(one))}
+
+
+def lacking_on(other, listed):
+    return {one.id for one in listed if other.copies_of(one) == 0}
 
 
 def has_code():
     """A nimbus refuses to lead while it lacks the code of any topology."""
-    return not lacking_here()
+    return not lacking_here(topologies())
 
 
 def leads():
@@ -85,14 +105,21 @@ class Checks(BaseHTTPRequestHandler):
 
 
 def lost():
-    """Returns the topologies whose code no nimbus has. It returns none unless all nimbuses answer."""
+    """Returns the topologies whose code no nimbus has. It returns none unless all other nimbuses answer."""
+    if has_leader():
+        return set()
     try:
-        own = lacking_here()
-        others = (f"{os.environ['STORM_NAME']}--{member}.service.consul" for member in range(1, MEMBERS))
+        listed = topologies(OTHERS[0] if OTHERS else OWN)
+        own = lacking_here(listed)
         # Storm's command removes all that this nimbus lacks, so the others must have nothing of it.
-        return own if own and all(own <= lacking_on(host) for host in others) else set()
+        return own if own and all(own <= lacking_on(other, listed) for other in OTHERS) else set()
     except OSError:
         return set()
+
+
+def remove_lacking():
+    admin = java.server_command("org.apache.storm.command.AdminCommands")
+    subprocess.run([*admin, "remove_corrupt_topologies"], timeout=120)
 
 
 def watch():
@@ -102,17 +129,16 @@ def watch():
     before = set()
     while True:
         time.sleep(10)
-        now = lost() if os.environ["COVEY_MEMBER"] == "0" else set()
+        now = lost()
         if now and now == before:
             say(f"no nimbus has the code of {', '.join(sorted(now))}; removing these topologies from ZooKeeper")
-            admin = java.server_command("org.apache.storm.command.AdminCommands")
-            subprocess.run([*admin, "remove_corrupt_topologies"], timeout=120)
+            remove_lacking()
         before = now
 
 
 def may_stop():
     for host in set(OWN.nimbus_hosts()) - {HOST}:
-        if lacking := lacking_on(host):
+        if lacking := lacking_on(Nimbus(host), topologies()):
             sys.exit(f"the nimbus {host} lacks the code of {', '.join(sorted(lacking))}")
 
 

@@ -42,7 +42,9 @@ class Nimbus:
         return fields.get(0)
 
     def leader_host(self):
-        return self.call("getLeader")[1]
+        if not (found := self.call("getLeader")):
+            raise OSError(f"the nimbus {self.host} knows only a leader that has ended")
+        return found[1]
 
     def nimbus_hosts(self):
         return [one[1] for one in self.call("getClusterInfo")[4]]

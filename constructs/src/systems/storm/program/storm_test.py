@@ -37,6 +37,13 @@ class Wire(unittest.TestCase):
         self.assertEqual(wire.value_of(wire.Raw(wire.MAP, data)), [({1: 5}, 9)])
 
 
+class Leader(unittest.TestCase):
+    def test_one_that_has_ended_but_still_holds_the_lock_is_no_leader(self):
+        empty = wire.Message(wire.REPLY, "getLeader", 0, {})
+        with mock.patch.object(Nimbus, "exchange", return_value=empty), self.assertRaisesRegex(OSError, "has ended"):
+            Nimbus("a").leader_host()
+
+
 class Troubles(unittest.TestCase):
     def troubles(self, uptimes, asked=2, errors=(), topology=CLICKS):
         executors = [{2: "bolt", 3: "10.0.0.1", 4: port, 5: uptime} for port, uptime in uptimes]
