@@ -1,12 +1,12 @@
 /**
- * In plain containers, slow nimbuses start without the code of a topology that ZooKeeper lists. They
- * remove it, and one of them leads.
+ * In plain containers, nimbuses start without the code of a topology that ZooKeeper lists. They
+ * remove it, although Storm may crash on it.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
-import { waitFor } from "../../../scripts/wait";
+import { waitFor, waitToPass } from "../../../scripts/wait";
 import { Containers, patience } from "../renames/containers";
 import { TopologyJars } from "./storm-jars";
 
@@ -25,7 +25,39 @@ function declare(nimbuses: number): void {
   });
 }
 
-const overview = () => waitFor("a leader", patience, () => site.shell("storm--0", "topologies"));
+/** Each starts when the one before it answers. */
+async function startAnew(count: number): Promise<void> {
+  await site.stop(tasks);
+  tasks = site.placeAll("storm", count, 20, "leader");
+  for (const task of tasks) {
+    await site.start([task], [`--volume=${jar}:/topology.jar:ro`, "--restart=on-failure"]);
+    await waitToPass(task, patience, () =>
+      site.shell(task, ": >/dev/tcp/$HOST/$NIMBUS_PORT", "bash"),
+    );
+  }
+}
+
+/** The nimbuses stand still first, so that they copy nothing back. */
+async function loseCode(some: readonly string[]): Promise<void> {
+  for (const script of ["kill -STOP $(pidof java)", "rm -r /data/blobs"])
+    for (const task of some) await site.shell(task, script);
+}
+
+/** Does the part of the health check, which restarts a nimbus that has left the election. */
+async function keepElectable(task: string): Promise<void> {
+  const answer = await fetch(
+    `http://${site.addressOf(20 + tasks.indexOf(task))}:31000/is_electable`,
+  );
+  if (!answer.ok) await site.shell(task, "kill $(pidof java)");
+}
+
+/** A nimbus that is alone must lead without a restart. */
+function overview(): Promise<string> {
+  return waitFor("a leader", patience, async () => {
+    for (const task of tasks.slice(1)) await keepElectable(task);
+    return site.shell("storm--0", "topologies");
+  });
+}
 
 beforeAll(async () => {
   images.storm = await ensureStormImage(() => undefined);
@@ -43,31 +75,15 @@ afterAll(async () => {
 it.each([1, 2])("%i nimbuses remove a topology only when none has its code", (count) =>
   site.watched(async () => {
     declare(count);
-    const startAnew = async (...more: string[]): Promise<void> => {
-      await site.stop(tasks);
-      tasks = site.placeAll("storm", count, 20, "leader");
-      await site.start(tasks, [
-        `--volume=${jar}:/topology.jar:ro`,
-        "--restart=on-failure",
-        ...more,
-      ]);
-    };
-    const loseCode = (some: string[]) =>
-      Promise.all(
-        // The nimbus stands still, so that it copies nothing back.
-        some.map((task) => site.shell(task, "kill -STOP $(pidof java); rm -r /data/blobs")),
-      );
-
-    await startAnew();
+    await startAnew(count);
     await overview();
     await site.shell("storm--0", "storm jar /topology.jar CountingTopology 127.0.0.1 1 hand");
     await loseCode(tasks.slice(1));
-    await startAnew();
+    await startAnew(count);
     expect(await overview()).toContain("by-hand");
 
     await loseCode(tasks);
-    // A slow nimbus leads for longer before it refuses, and a timer of Storm then ends it.
-    await startAnew("--cpus=0.3");
+    await startAnew(count);
     expect(await overview()).not.toContain("by-hand");
   })(),
 );
