@@ -97,11 +97,11 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm 46183617a218",
-      "storm-supervisor 12f70a753caf",
-      "storm-keeper a123d5bc66e6",
-      "storm-ui 4cdc55440bca",
-      "storm-clicks e59198e4a601",
+      "storm 576c297563dd",
+      "storm-supervisor 5610598998d0",
+      "storm-keeper b88209a6a102",
+      "storm-ui 6172aee9567a",
+      "storm-clicks 33d245792093",
     ]);
   });
 });
