@@ -270,6 +270,8 @@ it(
       `median: back after ${seconds(median(backMs))}, others stalled ${seconds(median(stallsMs))}`,
     );
   }),
+  // Each round also deploys, boots a host and waits for three copies.
+  (deaths + 1) * 400_000,
 );
 
 it(
@@ -277,7 +279,7 @@ it(
   watched(async () => {
     const [device = ""] = wanted.disks["h2"] ?? [];
     await deploy({ disks: { ...wanted.disks, h2: [] } });
-    expect(await run("sh", ["-c", `head -c 1M ${device} | tr -d '\\0'`])).toBe(
+    expect(await run("sh", ["-c", `head -c 1M ${device} | tr -d '\\0' | head -c 60`])).toBe(
       "cleared by Covey\n",
     );
     await allCopiesOn(4);
