@@ -97,7 +97,7 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm 576c297563dd",
+      "storm 8da4097d700d",
       "storm-supervisor 5610598998d0",
       "storm-keeper b88209a6a102",
       "storm-ui 6172aee9567a",

@@ -33,6 +33,7 @@ def start():
     subprocess.run(["/program/supervise", "--always", "python3", __file__, "watch"], check=True)
     # A nimbus that is elected at its start without a topology's code often crashes before it can refuse.
     if not OTHERS and not blobs_here() and not has_leader():
+        say("the only nimbus has no code; removing any topologies that ZooKeeper lists")
         remove_lacking()
     while lost():
         time.sleep(2)
