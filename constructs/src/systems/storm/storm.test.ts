@@ -97,11 +97,11 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm 8da4097d700d",
-      "storm-supervisor 5610598998d0",
-      "storm-keeper b88209a6a102",
-      "storm-ui 6172aee9567a",
-      "storm-clicks 33d245792093",
+      "storm c0dd688e2997",
+      "storm-supervisor b039a5b5a2d9",
+      "storm-keeper e38b876920c5",
+      "storm-ui f1765dffbef1",
+      "storm-clicks a44dc7ce4cb1",
     ]);
   });
 });

@@ -7,6 +7,7 @@ import threading
 import time
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from itertools import count, takewhile
 from pathlib import Path
 
 import java
@@ -15,11 +16,16 @@ from nimbus import Nimbus, Refused, blobs_of, leader, say
 HOST = os.environ["HOST"]
 MEMBERS = int(os.environ["MEMBERS"])
 OWN = Nimbus(HOST)
-OTHERS = [
-    Nimbus(f"{os.environ['STORM_NAME']}--{member}.service.consul")
-    for member in range(MEMBERS)
-    if member != int(os.environ["COVEY_MEMBER"])
-]
+
+
+def nimbus_of(member):
+    return Nimbus(f"{os.environ['STORM_NAME']}--{member}.service.consul")
+
+
+def other_nimbuses():
+    """While the number of nimbuses shrinks, a member that is about to leave may have the only copy of some code."""
+    declared = [nimbus_of(member) for member in range(MEMBERS) if member != int(os.environ["COVEY_MEMBER"])]
+    return [*declared, *takewhile(Nimbus.answers, map(nimbus_of, count(MEMBERS)))]
 
 
 def start():
@@ -32,7 +38,7 @@ def start():
     )
     subprocess.run(["/program/supervise", "--always", "python3", __file__, "watch"], check=True)
     # A nimbus that is elected at its start without a topology's code often crashes before it can refuse.
-    if not OTHERS and not blobs_here() and not has_leader():
+    if not blobs_here() and not other_nimbuses() and not has_leader():
         say("the only nimbus has no code; removing any topologies that ZooKeeper lists")
         remove_lacking()
     while lost():
@@ -110,10 +116,11 @@ def lost():
     if has_leader():
         return set()
     try:
-        listed = topologies(OTHERS[0] if OTHERS else OWN)
+        others = other_nimbuses()
+        listed = topologies(others[0] if others else OWN)
         own = lacking_here(listed)
         # Storm's command removes all that this nimbus lacks, so the others must have nothing of it.
-        return own if own and all(own <= lacking_on(other, listed) for other in OTHERS) else set()
+        return own if own and all(own <= lacking_on(other, listed) for other in others) else set()
     except OSError:
         return set()
 

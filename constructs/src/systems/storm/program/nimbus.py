@@ -41,6 +41,13 @@ class Nimbus:
             raise Refused(f"the nimbus {self.host} refuses {name}: {cause[1] if isinstance(cause, dict) else cause}")
         return fields.get(0)
 
+    def answers(self):
+        try:
+            self.call("getLeader")
+        except OSError as error:
+            return isinstance(error, Refused)
+        return True
+
     def leader_host(self):
         if not (found := self.call("getLeader")):
             raise OSError(f"the nimbus {self.host} knows only a leader that has ended")

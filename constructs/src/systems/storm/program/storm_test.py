@@ -1,6 +1,7 @@
 import base64
 import json
 import os
+import runpy
 import socket
 import threading
 import unittest
@@ -42,6 +43,52 @@ class Leader(unittest.TestCase):
         empty = wire.Message(wire.REPLY, "getLeader", 0, {})
         with mock.patch.object(Nimbus, "exchange", return_value=empty), self.assertRaisesRegex(OSError, "has ended"):
             Nimbus("a").leader_host()
+
+
+class EmptyStart(unittest.TestCase):
+    def removes(self, members, copies):
+        """Starts member 0 without code while none leads. `copies` has a count for each other nimbus that runs."""
+        running = {f"storm--{member}.service.consul": count for member, count in copies.items()}
+        listed = [{1: CLICKS.id, 2: CLICKS.name, 6: 1, 7: "ACTIVE"}]
+
+        def run(command, **_):
+            if "remove_corrupt_topologies" in command:
+                listed.clear()
+
+        def call(nimbus, name, *_):
+            if nimbus.host not in running:
+                raise OSError("no answer")
+            if name == "getLeader":
+                raise Refused("no leader")
+            return running[nimbus.host] if name == "getBlobReplication" else listed
+
+        with (
+            mock.patch.dict(os.environ, HOST="own", MEMBERS=str(members), COVEY_MEMBER="0", STORM_NAME="storm"),
+            mock.patch.dict("sys.modules", java=mock.MagicMock()),
+            mock.patch.object(Nimbus, "call", call),
+            mock.patch("subprocess.run", run),
+            mock.patch("sys.argv", ["member.py", "start"]),
+            # The start sleeps only to wait for the side process, which removes what is lost.
+            mock.patch("time.sleep", lambda _: listed.clear()),
+            mock.patch("nimbus.say"),
+            mock.patch("pathlib.Path.glob", return_value=[]),
+        ):
+            runpy.run_module("member")
+        return not listed
+
+    def test_removes_a_topology_that_no_nimbus_has(self):
+        self.assertTrue(self.removes(1, {}))
+        self.assertTrue(self.removes(1, {1: 0}))
+        self.assertTrue(self.removes(3, {1: 0, 2: 0}))
+
+    def test_keeps_a_topology_that_another_nimbus_may_have(self):
+        self.assertFalse(self.removes(2, {1: 1}))
+        self.assertFalse(self.removes(2, {}))
+
+    def test_keeps_a_topology_that_only_a_leaving_nimbus_has(self):
+        self.assertFalse(self.removes(1, {1: 1}))
+        self.assertFalse(self.removes(1, {1: 0, 2: 1}))
+        self.assertFalse(self.removes(2, {1: 0, 2: 1}))
 
 
 class Troubles(unittest.TestCase):
