@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
+import { buffer } from "node:stream/consumers";
+import { createGzip } from "node:zlib";
 import { run } from "../command";
 import { dockerSocket } from "../paths";
 
@@ -37,9 +38,7 @@ export async function pushImage(
     if (!saved) throw new Error(`docker save ${image} left no manifest`);
     const config = await putBlob(base, readFileSync(join(folder, saved.Config)));
     const layers = await Promise.all(
-      saved.Layers.map((layer) =>
-        putBlob(base, gzipSync(readFileSync(join(folder, layer)), { level: 1 })),
-      ),
+      saved.Layers.map(async (layer) => putBlob(base, await packed(join(folder, layer)))),
     );
     const manifest = {
       schemaVersion: 2,
@@ -66,6 +65,13 @@ export function imageName(image: string): { readonly repository: string; readonl
   if (!found || /^[^/]*\.[^/]*\//.test(image))
     throw new Error(`image '${image}' must be one of this machine's engine, as NAME:TAG`);
   return { repository, tag };
+}
+
+/** It must not block, because the deadlines of the other layers' calls run meanwhile. */
+function packed(file: string): Promise<Buffer> {
+  const chunk = 1024 * 1024;
+  const gzip = createGzip({ level: 1, chunkSize: chunk });
+  return buffer(createReadStream(file, { highWaterMark: chunk }).compose(gzip));
 }
 
 async function putBlob(
