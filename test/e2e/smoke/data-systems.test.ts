@@ -18,13 +18,19 @@ jest.setTimeout(900_000);
 /** If this file runs alone, it builds its images first. */
 const startWithinMs = 1_800_000;
 
+/** A list stands for its first free port. */
+type Port = number | readonly number[];
+
+/** These lie among the ephemeral ports, so any outgoing connection may hold one. The highest comes first. */
+const ofRabbitmqctl = Array.from({ length: 11 }, (_, index) => 35_682 - index);
+
 interface Group {
   readonly title: string;
   readonly hosts: number;
   /** Ports that the systems may choose, but not in so short a test. 0: one that the kernel gives out. */
-  readonly closed: readonly number[];
+  readonly closed: readonly Port[];
   /** Ports that the systems leave to other programs. */
-  readonly open: readonly number[];
+  readonly open: readonly Port[];
   readonly driversOf: (site: SmokeSite) => readonly Driver[];
 }
 
@@ -32,7 +38,7 @@ interface Group {
 const groups: readonly Group[] = [
   {
     title: "PostgreSQL, RabbitMQ and Valkey",
-    closed: [6500, 35_682],
+    closed: [6500, ofRabbitmqctl],
     open: [7568],
     hosts: 1,
     driversOf: (site) => [
@@ -90,7 +96,7 @@ describeWith("Docker", dockerProbe, "data systems", () => {
 
       it("closes the ports that the systems may choose, and no others", async () => {
         const ports = [...closed, ...open];
-        const reached = await Promise.all(ports.map((port) => site.strangerReaches(port)));
+        const reached = await Promise.all(ports.map((port) => site.strangerReaches([port].flat())));
         expect(ports.filter((_, index) => reached[index])).toEqual(open);
       });
     });

@@ -55,14 +55,14 @@ export class SmokeSite extends Site {
     });
   }
 
-  /** Listens on h1 as a program that chooses its port, and says whether a stranger gets through. */
-  async strangerReaches(wanted: number): Promise<boolean> {
+  /** Listens on h1 on the first free one of the ports, and says whether a stranger gets through. */
+  async strangerReaches(wanted: readonly number[]): Promise<boolean> {
     const host = this.lab.host("h1");
     const [program, ...args] = host.enterCommand([
       "perl",
       "-e",
       readFileSync(join(__dirname, "listen.pl"), "utf8"),
-      `${wanted}`,
+      ...wanted.map(String),
     ]);
     const listener = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
     try {
