@@ -119,9 +119,10 @@ afterAll(async () => {
 it("is refused for the database's backup alone, and then no request fails on any node", async () => {
   await place.use();
   synthesizeWith(today);
-  expect((await project.plan()).text.match(/^Error: .*/gm)).toEqual([
-    "Error: Volume 'db' has no backup",
-  ]);
+  const said = await project.json<Record<string, string>>("plan");
+  expect(said.filter((line) => line["@level"] === "error").map((line) => line["@message"])).toEqual(
+    ["Error: Volume 'db' has no backup"],
+  );
   program = program.replace("voters: 3", "backup: false, $&");
   synthesizeWith(today);
   // The firewall lets this machine ask no name server.
