@@ -12,4 +12,5 @@ COPY web.py orders.py work.py ./
 RUN ln -s python3 /usr/bin/python
 USER nobody
 EXPOSE 8000
+LABEL test=many-apps
 CMD ["uvicorn", "--host=0.0.0.0", "--lifespan=off", "--no-access-log", "web:application"]
