@@ -182,7 +182,11 @@ describe("a database of the last release", () => {
     await db.ready(...all);
     await write();
     const image = await ensureSpiloImage(() => undefined);
-    const next = definitionOf({ image, parameters: { max_connections: "150" } });
+    // The releases generate the same passwords by different expressions, which no Terraform resolves here.
+    const next = {
+      ...definitionOf({ image, parameters: { max_connections: "150" } }),
+      secrets: old.secrets,
+    };
     for (const member of [2, 1, 0]) {
       await db.replace([member], next);
       await write();
@@ -288,7 +292,7 @@ describe("a Patroni that Covey does not know", () => {
 
   it("moves the primary by its own switchover, until all members are known again", async () => {
     const known = definitionOf({ image: await ensurePostgresImage(() => undefined) });
-    const path = "/usr/local/lib/python3.11/dist-packages/patroni/version.py";
+    const path = "/usr/lib/python3/dist-packages/patroni/version.py";
     const version = { path, text: "__version__ = '9.0.0'" };
     const unknown = { ...known, files: [...(known.files ?? []), version] };
     for (const member of all) await db.start(member, member === 0 ? unknown : known);
