@@ -4,6 +4,7 @@ import { selfTestAddressOf } from "../../model/node/cluster-network";
 import { contains } from "../../model/node/ipv4-block";
 import { chain, devices, refusing, set } from "../../model/node/packet-rules";
 import { selfTestTarget } from "../../model/node/self-test";
+import { wireguard } from "../../model/node/wireguard";
 import { attemptSets, notingAttempts } from "./attempts";
 import { hasInstances, type LinkFacts, type LinkTarget, type NetworkFacts } from "./facts";
 import { invalidRules, isolationRules, networkSets, type NodeServers } from "./network-rules";
@@ -29,7 +30,7 @@ const beforeTracking = -300;
 /** After the firewall (-110), and before Docker's DNAT (-100). */
 const beforeDocker = -105;
 /** Docker masquerades at 100, and the first rule that sets a source wins. */
-const masquerading = { withDocker: 100, beforeDocker: 99 };
+const beforeMasquerading = 99;
 
 /**
  * The content of the node's table of links, in the language of nftables.
@@ -51,7 +52,6 @@ export function rulesOf(place: LinkPlace & NodeServers, given: LinkFacts): strin
     ...frontRoutes(facts, place.address),
   ];
   const refusals = [...refusing("ip daddr @addresses"), ...(network ? unusedRules(network) : [])];
-  const masquerade = 'oifname != "lo" ct status dnat ct original ip daddr @addresses masquerade';
   return [
     set(
       "addresses",
@@ -69,16 +69,26 @@ export function rulesOf(place: LinkPlace & NodeServers, given: LinkFacts): strin
     ]),
     hooked("nat", "prerouting", beforeDocker, ["jump routes"]),
     hooked("nat", "output", beforeDocker, ["ip daddr @addresses jump routes"]),
-    network
-      ? hooked("nat", "postrouting", masquerading.beforeDocker, [
-          ...sourceRules(network),
-          masquerade,
-        ])
-      : hooked("nat", "postrouting", masquerading.withDocker, [masquerade]),
+    hooked("nat", "postrouting", beforeMasquerading, [
+      ...(network ? sourceRules(network) : []),
+      ...leavingFrom(place.address),
+    ]),
     hooked("filter", "forward", -1, [...refusals, ...(network ? invalidRules : [])]),
     hooked("filter", "output", -1, refusals),
     zones(routes.filter(({ protocol }) => protocol !== "tcp")),
   ].join("");
+}
+
+/**
+ * The kernel forgets a masqueraded connection when its device goes, and tells neither end. A client
+ * that waits for an answer would hang, so the tunnel's connections get a fixed source instead.
+ */
+function leavingFrom(address: string): string[] {
+  const ofLink = "ct status dnat ct original ip daddr @addresses";
+  return [
+    `oifname "${wireguard.device}" ${ofLink} snat ip to ${address}`,
+    `oifname != "lo" ${ofLink} masquerade`,
+  ];
 }
 
 /** The self-test's container has a fixed address, and a link to itself. */
