@@ -227,7 +227,10 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
 
     it("names an MTU that fits, and takes it with new keys by one deploy", async () => {
       const keys = () => site.onEach("wg show covey-wg private-key");
-      const [old, before] = [await keys(), await site.containers()];
+      // New secrets include the password of PostgreSQL's members, so those restart.
+      const others = async () =>
+        (await site.containers()).filter((line) => !line.startsWith("covey-db"));
+      const [old, before] = [await keys(), await others()];
       await whileDropping("h4", "-p udp --dport 7443 -m length --length 1401:", async () => {
         await problem(/between h1 and h4: .*'encryption: \{ mtu: 1320 }'/);
         await site.change({ encryption: { mtu: 1320 }, secretsVersion: 2 });
@@ -235,7 +238,7 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
       });
       const renewed = await keys();
       expect(new Set([...old, ...renewed]).size).toBe(8);
-      expect(await site.containers()).toEqual(before);
+      expect(await others()).toEqual(before);
       const holders = await site.onEach(
         `grep -rlF '${renewed[0]?.trim()}' /var/lib/covey /var/log || true`,
       );

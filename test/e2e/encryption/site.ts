@@ -79,8 +79,10 @@ export class Site extends LabCluster {
     return this.inTask("h1", "writer", `psql -qAt -c "${statement}"`);
   }
 
-  containers(): Promise<string[]> {
-    return this.onEach("docker ps --quiet --filter label=covey.task | sort");
+  /** One line for each container of a task, with its name and id. */
+  async containers(): Promise<string[]> {
+    const lists = await this.onEach("docker ps --format '{{.Names}} {{.ID}}' -f label=covey.task");
+    return lists.flatMap((list) => list.trim().split("\n")).sort();
   }
 
   async reaches(state: string | undefined): Promise<void> {
