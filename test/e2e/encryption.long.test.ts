@@ -8,6 +8,7 @@ import { missingForLab } from "../../scripts/lab/lab-programs";
 import { waitFor, waitToPass } from "../../scripts/wait";
 import { type Capture, capture, paths } from "./encryption/capture";
 import { patience, Site, voters, webPort } from "./encryption/site";
+import { awaitEndOfFormer } from "./former-passwords";
 import { expectDone } from "./terraform-project";
 
 jest.setTimeout(600_000);
@@ -236,6 +237,7 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
         await site.change({ encryption: { mtu: 1320 }, secretsVersion: 2 });
         await expectHealed();
       });
+      await awaitEndOfFormer(site.covey);
       const renewed = await keys();
       expect(new Set([...old, ...renewed]).size).toBe(8);
       expect(await others()).toEqual(before);

@@ -5,14 +5,13 @@ import { ensureExampleShopImage } from "../../../scripts/images/example-shop-ima
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureValkeyImage } from "../../../scripts/images/valkey-image";
-import { waitToPass } from "../../../scripts/wait";
+import { awaitEndOfFormer } from "../former-passwords";
 import { LabCluster } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 
 jest.setTimeout(1_200_000);
 
 const place = new LabCluster();
-const patience = { deadlineMs: 600_000, everyMs: 2000 };
 const variables = ["SHOP_URL", "ADMIN_URL", "CACHE_URL", "QUEUE_URL"];
 const client = readFileSync(join(__dirname, "client.py"), "utf8");
 /** Longer than PAM takes. */
@@ -53,16 +52,6 @@ async function outcomesSince(since: Date): Promise<string[]> {
   return [...new Set(text.match(/\w+_URL (admitted|refused|failed).*/g))].sort();
 }
 
-async function awaitEndOfFormer(): Promise<void> {
-  await waitToPass("the end of the former passwords", patience, async () => {
-    const all = await place.covey.json("services");
-    const busy = all.filter(({ formerPasswords, phase }) => formerPasswords ?? phase !== "running");
-    expect(
-      busy.map(({ spec, phase, formerPasswords }) => [spec.name, phase, formerPasswords]),
-    ).toEqual([]);
-  });
-}
-
 /** The members' own logins, at the addresses that the app has for its clients. */
 async function membersUrls(): Promise<string[]> {
   const logins = [
@@ -97,7 +86,7 @@ afterAll(() => place.down());
 it("changes a database's password without a failed login, and then refuses the former one", async () => {
   const [since, former] = [new Date(), await urlOf("SHOP_URL")];
   expectDone(await deploy("it's (the) second: ü"));
-  await awaitEndOfFormer();
+  await awaitEndOfFormer(place.covey);
   expect(await outcomesSince(since)).toEqual(variables.map((one) => `${one} admitted`).sort());
   expect(await tryLogin(former)).toBe("refused");
 });
@@ -118,7 +107,7 @@ it("keeps the former password, and only that, for a client that is rolled back",
   for (const guess of ["shop", "third", "own"])
     expect(await tryLogin(former.replace(/:[^:]*@/, `:${guess}@`))).toBe("refused");
   expectDone(await deploy(third));
-  await awaitEndOfFormer();
+  await awaitEndOfFormer(place.covey);
   expect(await outcomesSince(since)).toEqual(variables.map((one) => `${one} admitted`).sort());
   expect(await tryLogin(former)).toBe("refused");
 });
@@ -129,7 +118,7 @@ it("changes the generated passwords in a rotation, and refuses no client meanwhi
   for (const url of former) expect(await tryLogin(url)).toBe("admitted");
   place.options = { secretsVersion: 2 };
   expectDone(await deploy(third));
-  await awaitEndOfFormer();
+  await awaitEndOfFormer(place.covey);
   // Each switchover cuts connections, as in any update of the members.
   expect((await outcomesSince(since)).filter((one) => one.endsWith("refused"))).toEqual([]);
   for (const url of former) expect(await tryLogin(url)).toBe("refused");

@@ -7,6 +7,7 @@ import { type Cluster, Duration, type RabbitMQProps, Size } from "@covey/constru
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { waitFor } from "../../../scripts/wait";
+import { awaitEndOfFormer } from "../former-passwords";
 import { LabCluster } from "../lab-cluster";
 import { expectDone, type Outcome } from "../terraform-project";
 import { connectTo, type Login, Publisher, receive, withChannel } from "./rabbitmq-clients";
@@ -291,14 +292,7 @@ it("takes other settings and another password, one member at a time, first the o
   expect(environment).toContain("{channel_max,77}");
   expect(environment).toContain("rabbitmq_shovel");
   // No service has the former password, so the members restart once more without it.
-  await waitFor(
-    "the end of the former password",
-    { deadlineMs: 600_000, everyMs: 2000 },
-    async () =>
-      (await place.covey.json("services")).every(
-        ({ formerPasswords, phase }) => !formerPasswords && phase === "running",
-      ),
-  );
+  await awaitEndOfFormer(place.covey);
   await expect(connectTo(await addressOf("bus"), old)).rejects.toThrow("ACCESS_REFUSED");
 });
 
