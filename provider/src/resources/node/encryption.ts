@@ -33,7 +33,7 @@ export function planEncryption(
   // The summary names no node, so that Terraform folds the warnings of many nodes into one.
   context.diagnostics.warn(
     `The deploy switches encryption ${isOn ? "on" : "off"}`,
-    `UDP port ${wireguard.port} must be open between the nodes${isOn ? "" : " until the switch is done"}. No task restarts, but open connections of containers may reset once. 'covey status' shows when it is done.`,
+    `UDP port ${wireguard.port} must be open between the nodes${isOn ? "" : " until the switch is done"}. No task restarts, but open connections of containers may break once. 'covey status' shows when it is done.`,
   );
   if (plan.firewall === null)
     context.diagnostics.warn(
